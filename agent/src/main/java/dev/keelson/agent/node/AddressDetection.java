@@ -1,16 +1,25 @@
 package dev.keelson.agent.node;
 
-import dev.keelson.agent.node.readiness.Worker;
+import dev.keelson.base.time.SystemTime;
+import dev.keelson.base.time.Time;
+import dev.keelson.base.worker.Next;
+import dev.keelson.base.worker.Wait;
+import dev.keelson.base.worker.Worker;
+import dev.keelson.base.worker.Workers;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Chooses the address of a node without {@code --node-ip}, and notices when it has to change. */
+/**
+ * Chooses the address of a node without {@code --node-ip}. The worker "node address" notices when it has to change, and
+ * reads only final fields.
+ */
 public final class AddressDetection implements AutoCloseable {
   /** An empty file in the data directory, which exists if the last start had to use a fallback address. */
   public static final String FALLBACK_FILE = "fallback-address";
@@ -26,7 +35,7 @@ public final class AddressDetection implements AutoCloseable {
   private final String address;
   /** Whether the address is only a substitute for that of a default route. */
   private final boolean provisional;
-  private Optional<Thread> watcher = Optional.empty();
+  private Optional<Worker> watcher = Optional.empty();
 
   /** The machine's source addresses at this moment. None is a loopback or link-local address. */
   public interface Routing {
@@ -42,11 +51,6 @@ public final class AddressDetection implements AutoCloseable {
     boolean has(String address);
   }
 
-  /** Sleeps between two looks at the routes. */
-  interface Pause {
-    void sleep(Duration time) throws InterruptedException;
-  }
-
   private AddressDetection(Routing routing, String address, boolean provisional) {
     this.routing = routing;
     this.address = address;
@@ -58,23 +62,27 @@ public final class AddressDetection implements AutoCloseable {
    * again. One that had a route still waits, or it would take a fallback address at each boot while DHCP is pending.
    */
   public static AddressDetection await(Routing routing, Path data) throws InterruptedException {
-    return await(routing, data, Thread::sleep);
+    return await(routing, data, SystemTime.CLOCK);
   }
 
-  static AddressDetection await(Routing routing, Path data, Pause pause) throws InterruptedException {
+  static AddressDetection await(Routing routing, Path data, Time clock) throws InterruptedException {
     var marker = data.resolve(FALLBACK_FILE);
-    for (var waited = Files.exists(marker) ? PATIENCE : Duration.ZERO; ; waited = waited.plus(POLL)) {
-      var found = choose(routing, waited);
-      if (found.isPresent()) {
-        record(marker, found.get().provisional && routing.towardsServer().isEmpty());
-        return found.get();
-      }
-      if (waited.toMillis() % PATIENCE.toMillis() == 0) {
-        LOG.warn("Waiting for an IP address: this machine has no IPv4 default route and no network route to its API"
-            + " server; bring up the network, or set --node-ip");
-      }
-      pause.sleep(POLL);
+    var waitedBefore = Files.exists(marker) ? PATIENCE : Duration.ZERO;
+    var polls = new AtomicInteger();
+    AddressDetection found = Wait.forever().every(POLL).on(clock)
+        .untilPresent(() -> chooseOrWarn(routing, waitedBefore.plus(POLL.multipliedBy(polls.getAndIncrement()))))
+        .orElseThrow();
+    record(marker, found.provisional && routing.towardsServer().isEmpty());
+    return found;
+  }
+
+  private static Optional<AddressDetection> chooseOrWarn(Routing routing, Duration waited) {
+    var found = choose(routing, waited);
+    if (found.isEmpty() && waited.toMillis() % PATIENCE.toMillis() == 0) {
+      LOG.warn("Waiting for an IP address: this machine has no IPv4 default route and no network route to its API"
+          + " server; bring up the network, or set --node-ip");
     }
+    return found;
   }
 
   /** The agent must also start on a full disk. */
@@ -110,20 +118,15 @@ public final class AddressDetection implements AutoCloseable {
 
   /** Checks regularly. {@code outdated} is called at most once, with the reason. */
   public void watch(Consumer<String> outdated) {
-    var thread = Worker.thread("node address", () -> {
-      try {
-        var reason = Optional.<String>empty();
-        while (reason.isEmpty()) {
-          Thread.sleep(PERIOD);
-          reason = change();
-        }
-        outdated.accept(reason.get());
-      } catch (InterruptedException ending) {
-        Thread.currentThread().interrupt();
-      }
-    });
-    watcher = Optional.of(thread);
-    thread.start();
+    watch(outdated, Workers.SYSTEM);
+  }
+
+  void watch(Consumer<String> outdated, Workers workers) {
+    watcher = Optional.of(workers.named("node address").firstAfter(PERIOD).start(() -> {
+      var reason = change();
+      reason.ifPresent(outdated);
+      return reason.isPresent() ? Next.done() : Next.after(PERIOD);
+    }));
   }
 
   /** An address that is lost without a replacement is kept: it usually returns with the link. */
@@ -143,6 +146,6 @@ public final class AddressDetection implements AutoCloseable {
 
   @Override
   public void close() {
-    watcher.ifPresent(Thread::interrupt);
+    watcher.ifPresent(Worker::cancel);
   }
 }

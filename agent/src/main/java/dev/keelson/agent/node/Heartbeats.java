@@ -1,7 +1,9 @@
 package dev.keelson.agent.node;
 
-import dev.keelson.agent.node.readiness.Worker;
 import dev.keelson.base.time.Backoff;
+import dev.keelson.base.worker.Next;
+import dev.keelson.base.worker.Worker;
+import dev.keelson.base.worker.Workers;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.Unreachable;
 import dev.keelson.orchestrator.client.liveness.HeartbeatPace;
@@ -25,8 +27,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps nodes registered and renews their leases: a few workers for any number of nodes. A node is processed by one
- * worker at a time.
+ * Keeps nodes registered and renews their leases. A few workers named "heartbeats" serve any number of nodes, and only
+ * one of them processes a node at a time. The public methods are for any thread.
  */
 public final class Heartbeats implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Heartbeats.class);
@@ -39,7 +41,7 @@ public final class Heartbeats implements AutoCloseable {
   private final Map<String, NodeKeeper> keepers = new LinkedHashMap<>();
   private final Queue<String> unregistered;
   private final WorkQueue<String> due;
-  private final List<Thread> workers = new ArrayList<>();
+  private final List<Worker> workers = new ArrayList<>();
   private final CountDownLatch registered;
   /** As the informer of nodes has counted them. */
   private final AtomicInteger clusterNodes = new AtomicInteger();
@@ -78,9 +80,9 @@ public final class Heartbeats implements AutoCloseable {
     var heartbeats = new Heartbeats(client, nodes, registration, writer, clock, random);
     for (int i = 0; i < Math.min(inFlightMax, nodes.size()); i++) {
       heartbeats.registerNext();
-      heartbeats.workers.add(Worker.thread("heartbeats-" + i, heartbeats::work));
+      heartbeats.workers.add(Workers.SYSTEM.named("heartbeats").build(heartbeats::work));
     }
-    heartbeats.workers.forEach(Thread::start);
+    heartbeats.workers.forEach(Worker::start);
     return heartbeats;
   }
 
@@ -122,14 +124,10 @@ public final class Heartbeats implements AutoCloseable {
     return node.status().capacity().texts();
   }
 
-  private void work() {
-    try {
-      for (var name = due.take(); name.isPresent(); name = due.take()) {
-        reportDue(name.get());
-      }
-    } catch (InterruptedException ending) {
-      Thread.currentThread().interrupt();
-    }
+  private Next work() throws InterruptedException {
+    var name = due.take();
+    name.ifPresent(this::reportDue);
+    return name.isPresent() ? Next.now() : Next.done();
   }
 
   private void reportDue(String name) {
@@ -166,6 +164,6 @@ public final class Heartbeats implements AutoCloseable {
   @Override
   public void close() {
     due.close();
-    workers.forEach(Thread::interrupt);
+    workers.forEach(Worker::cancel);
   }
 }

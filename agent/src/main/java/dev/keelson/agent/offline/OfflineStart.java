@@ -1,7 +1,9 @@
 package dev.keelson.agent.offline;
 
-import dev.keelson.agent.node.readiness.Worker;
 import dev.keelson.agent.pod.lifecycle.Report;
+import dev.keelson.base.worker.Next;
+import dev.keelson.base.worker.Worker;
+import dev.keelson.base.worker.Workers;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.ResourceTypes;
@@ -19,7 +21,10 @@ import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Keeps the saved state, and decides once per process whether the node runs from it. */
+/**
+ * Keeps the saved state, and decides once per process whether the node runs from it. The worker "API probe" waits for a
+ * server; the public methods are for any thread.
+ */
 public final class OfflineStart implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(OfflineStart.class);
   private static final Duration PROBE_PAUSE = Duration.ofMillis(500);
@@ -27,14 +32,16 @@ public final class OfflineStart implements AutoCloseable {
   private final SavedObjects saved;
   private final Replay replay = new Replay();
   private final Optional<StateWriter> writer;
-  private final Thread probe;
+  private final Worker probe;
   private final CompletableFuture<Void> responded = new CompletableFuture<>();
+  /** The uid of the Node in the file. It is set before the probe starts. */
+  private String savedUid = "";
 
   private OfflineStart(Optional<StateFile> file, String nodeName, ApiClient api) {
     this.saved = new SavedObjects(nodeName);
     var client = new SavingClient(api, saved, replay);
     this.writer = file.map(place -> new StateWriter(place, client.saved(), client));
-    this.probe = Worker.thread("API probe", () -> probe(api));
+    this.probe = Workers.SYSTEM.named("API probe").build(() -> probe(api));
   }
 
   /** Reads the file. One that cannot be used is logged and deleted. */
@@ -47,6 +54,7 @@ public final class OfflineStart implements AutoCloseable {
       file.delete();
     }
     if (start.saved.isUsable()) {
+      start.savedUid = start.saved.node().map(Node::uid).orElse("");
       start.probe.start();
     } else {
       start.replay.goOnline();
@@ -80,20 +88,13 @@ public final class OfflineStart implements AutoCloseable {
   }
 
   /** Reads the Node until a server responds, which takes a majority. */
-  private void probe(ApiClient api) {
-    var uid = saved.node().map(Node::uid).orElse("");
-    try {
-      while (!replay.current().isDone() && !responds(api, uid)) {
-        Thread.sleep(PROBE_PAUSE);
-      }
-    } catch (InterruptedException ending) {
-      Thread.currentThread().interrupt();
-    }
+  private Next probe(ApiClient api) {
+    return replay.current().isDone() || responds(api) ? Next.done() : Next.after(PROBE_PAUSE);
   }
 
-  private boolean responds(ApiClient api, String uid) {
+  private boolean responds(ApiClient api) {
     try {
-      if (!api.get(Node.TYPE, ObjectKey.of(saved.nodeName())).uid().equals(uid)) {
+      if (!api.get(Node.TYPE, ObjectKey.of(saved.nodeName())).uid().equals(savedUid)) {
         forgetPods();
       }
     } catch (Refusal refused) {
@@ -162,7 +163,7 @@ public final class OfflineStart implements AutoCloseable {
 
   @Override
   public void close() {
-    probe.interrupt();
+    probe.cancel();
     writer.ifPresent(StateWriter::close);
   }
 }

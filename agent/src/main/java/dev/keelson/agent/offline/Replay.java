@@ -113,7 +113,8 @@ final class Replay {
     }
   }
 
-  private synchronized void await(BooleanSupplier condition) {
+  /** The caller holds the lock. */
+  private void await(BooleanSupplier condition) {
     try {
       while (!condition.getAsBoolean()) {
         wait();
@@ -127,7 +128,8 @@ final class Replay {
   /** A watch without events. It expires instead, so that its informer lists again and reports the differences. */
   private final class Expiry implements ChangeStream {
     private final BooleanSupplier outdated;
-    private volatile boolean closed;
+    /** The lock of the replay guards this. */
+    private boolean closed;
 
     Expiry(BooleanSupplier outdated) {
       this.outdated = outdated;
@@ -135,17 +137,19 @@ final class Replay {
 
     @Override
     public Optional<ChangeEvent> next() {
-      await(() -> closed || outdated.getAsBoolean());
-      if (closed) {
-        return Optional.empty();
+      synchronized (Replay.this) {
+        await(() -> closed || outdated.getAsBoolean());
+        if (closed) {
+          return Optional.empty();
+        }
       }
       throw new Refusal(Reason.EXPIRED, "the saved list is outdated");
     }
 
     @Override
     public void close() {
-      closed = true;
       synchronized (Replay.this) {
+        closed = true;
         Replay.this.notifyAll();
       }
     }

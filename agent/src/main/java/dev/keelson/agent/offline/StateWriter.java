@@ -1,6 +1,9 @@
 package dev.keelson.agent.offline;
 
-import dev.keelson.agent.node.readiness.Worker;
+import dev.keelson.base.worker.Next;
+import dev.keelson.base.worker.Threads;
+import dev.keelson.base.worker.Worker;
+import dev.keelson.base.worker.Workers;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.Unreachable;
@@ -13,7 +16,10 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Writes the saved state shortly after it has changed, and when the agent stops. */
+/**
+ * Writes the saved state. The worker "offline state" does so shortly after a change, and the closing thread does so
+ * when the agent stops; a lock keeps their writes apart.
+ */
 final class StateWriter implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(StateWriter.class);
   private static final Duration DEBOUNCE = Duration.ofSeconds(3);
@@ -25,9 +31,13 @@ final class StateWriter implements AutoCloseable {
   private final StateFile file;
   private final SavedObjects saved;
   private final ApiClient client;
-  private final Thread thread = Worker.thread("offline state", this::run);
+  private final Worker worker = Workers.SYSTEM.named("offline state").build(this::run);
   private boolean failing;
   private boolean closed;
+
+  // Only the worker uses these.
+  private boolean writeDue;
+  private Optional<Thread> claimReader = Optional.empty();
 
   /** @param client saves what it reads */
   StateWriter(StateFile file, SavedObjects saved, ApiClient client) {
@@ -37,23 +47,20 @@ final class StateWriter implements AutoCloseable {
   }
 
   void start() {
-    thread.start();
+    worker.start();
   }
 
-  private void run() {
-    try {
-      var reader = Optional.<Thread>empty();
-      while (true) {
-        saved.awaitChange();
-        Thread.sleep(DEBOUNCE);
-        if (reader.filter(Thread::isAlive).isEmpty()) {
-          reader = Optional.of(Thread.startVirtualThread(this::readClaims));
-        }
-        Thread.sleep(write());
-      }
-    } catch (InterruptedException ending) {
-      Thread.currentThread().interrupt();
+  private Next run() throws InterruptedException {
+    if (!writeDue) {
+      saved.awaitChange();
+      writeDue = true;
+      return Next.after(DEBOUNCE);
     }
+    writeDue = false;
+    if (claimReader.filter(Thread::isAlive).isEmpty()) {
+      claimReader = Optional.of(Threads.start("offline claims", this::readClaims));
+    }
+    return Next.after(write());
   }
 
   /** Nothing else reads the claims of a pod whose volumes an earlier agent has set up. */
@@ -100,6 +107,6 @@ final class StateWriter implements AutoCloseable {
   public synchronized void close() {
     var _ = write();
     closed = true;
-    thread.interrupt();
+    worker.cancel();
   }
 }

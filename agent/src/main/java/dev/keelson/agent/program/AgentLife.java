@@ -7,6 +7,8 @@ import dev.keelson.agent.network.balancer.BalancerRemoval;
 import dev.keelson.agent.network.proxy.HealthPort;
 import dev.keelson.agent.pod.Signal;
 import dev.keelson.agent.runtime.PodAdmission;
+import dev.keelson.base.worker.Next;
+import dev.keelson.base.worker.Workers;
 import dev.keelson.orchestrator.client.ClientProgram;
 import dev.keelson.serving.lifecycle.Closer;
 import dev.keelson.serving.lifecycle.NotifySocket;
@@ -21,7 +23,10 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The agent as a service: its messages to systemd, its health port, and what it does when it is stopped. */
+/**
+ * The agent as a service: its messages to systemd, its health port, and what it does when it is stopped. The starting
+ * thread, the pods' loop and the shutdown hook all use it.
+ */
 final class AgentLife {
   private static final Logger LOG = LoggerFactory.getLogger(AgentLife.class);
   /** A start that still waits for a server, the network or the runtime counts as done, so that no boot hangs. */
@@ -61,7 +66,10 @@ final class AgentLife {
       CarrierThreads.growOnDemand();
       var life = new AgentLife(flags);
       atExit.add(life::stop);
-      CompletableFuture.delayedExecutor(START_MAX.toMillis(), TimeUnit.MILLISECONDS).execute(life::started);
+      Workers.SYSTEM.named("start timeout").onPlatformThread().firstAfter(START_MAX).start(() -> {
+        life.started();
+        return Next.done();
+      });
       start.start(life.parts, life);
     });
   }

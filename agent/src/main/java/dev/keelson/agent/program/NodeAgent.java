@@ -34,7 +34,7 @@ import dev.keelson.agent.node.join.MemberTransport;
 import dev.keelson.agent.node.machine.LinuxMachine;
 import dev.keelson.agent.node.machine.MachinePaths;
 import dev.keelson.agent.node.readiness.Readiness;
-import dev.keelson.agent.node.readiness.Worker;
+import dev.keelson.agent.node.readiness.WorkerDeath;
 import dev.keelson.agent.offline.OfflineStart;
 import dev.keelson.agent.plugin.PluginDirectories;
 import dev.keelson.agent.plugin.PluginRegistry;
@@ -78,6 +78,7 @@ import dev.keelson.agent.volume.VolumeMetrics;
 import dev.keelson.agent.volume.Volumes;
 import dev.keelson.agent.volume.job.VolumeService;
 import dev.keelson.base.Product;
+import dev.keelson.base.worker.Threads;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.MeteredTransport;
 import dev.keelson.orchestrator.client.ObjectKey;
@@ -149,8 +150,8 @@ final class NodeAgent {
 
   /** Runs until a fatal error occurs, even one during the start, and returns that error. */
   Throwable run() throws IOException {
-    Thread.setDefaultUncaughtExceptionHandler(Worker.onDeath(fault::complete));
-    Thread.ofPlatform().name("start").daemon().start(() -> {
+    Thread.setDefaultUncaughtExceptionHandler(WorkerDeath.handler(fault::complete));
+    Threads.startPlatform("start", () -> {
       try {
         start();
       } catch (IOException refused) {
@@ -412,9 +413,7 @@ final class NodeAgent {
     var certificate = parts.add(credentials.certificate(client, life.flags().certificateRequests()));
     var serverSettings = new NodeServerSettings(settings.name(), credentials.listen(), certificate.initial(),
         credentials.authorities(), Path.of("/var/log"), credentials.configuration(driver), settings.flags());
-    var volumeMetrics =
-        new VolumeMetrics(volumes, ForwardClock.SYSTEM,
-            task -> Thread.ofPlatform().name("claims").daemon().start(task));
+    var volumeMetrics = new VolumeMetrics(volumes, ForwardClock.SYSTEM, task -> Threads.startPlatform("claims", task));
     metrics.add(() -> volumeMetrics.read(pods.pods()));
     metrics.add(certificate::metrics);
     if (access.own() instanceof MemberTransport member) {

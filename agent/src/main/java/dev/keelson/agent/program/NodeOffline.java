@@ -3,7 +3,7 @@ package dev.keelson.agent.program;
 import dev.keelson.agent.node.Heartbeats;
 import dev.keelson.agent.node.NodeEvents;
 import dev.keelson.agent.node.StoredRegistration;
-import dev.keelson.agent.node.readiness.Worker;
+import dev.keelson.agent.node.readiness.WorkerDeath;
 import dev.keelson.agent.offline.OfflineStart;
 import dev.keelson.agent.offline.StateFile;
 import dev.keelson.agent.pod.lifecycle.LostPods;
@@ -14,6 +14,8 @@ import dev.keelson.agent.runtime.container.Inventory;
 import dev.keelson.agent.runtime.container.PodDependencies;
 import dev.keelson.agent.runtime.cri.CriFailure;
 import dev.keelson.agent.runtime.gc.GarbageCollector;
+import dev.keelson.base.worker.Next;
+import dev.keelson.base.worker.Workers;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.event.EventRecorder;
@@ -87,7 +89,7 @@ final class NodeOffline {
     reports.inherited().forEach(reports::offer); // now, or they would replace newer ones
     var _ = start.responded().thenRun(heartbeats::reportNow); // their own retries are seconds apart by then
     var since = ForwardClock.SYSTEM.instant();
-    var thread = Worker.thread("reconnection", () -> {
+    var worker = Workers.SYSTEM.named("reconnection").onFailure(WorkerDeath::rethrow).start(() -> {
       try {
         awaitRegistered(heartbeats);
         reports.flush(); // The API still has the pods' former addresses.
@@ -98,12 +100,10 @@ final class NodeOffline {
         equipment.volumes().renewTokens();
       } catch (IOException failed) {
         LOG.info("Failed to replace a saved service account token; will retry: {}", failed.getMessage());
-      } catch (InterruptedException ending) {
-        Thread.currentThread().interrupt();
       }
+      return Next.done();
     });
-    thread.start();
-    parts.<AutoCloseable>add(thread::interrupt);
+    parts.<AutoCloseable>add(worker::cancel);
     return false;
   }
 

@@ -5,6 +5,8 @@ import dev.keelson.agent.fencing.FencedHandover;
 import dev.keelson.agent.node.readiness.Readiness;
 import dev.keelson.agent.pod.lifecycle.Reports;
 import dev.keelson.agent.runtime.PodShutdown;
+import dev.keelson.base.worker.Wait;
+import dev.keelson.base.worker.Workers;
 import dev.keelson.orchestrator.types.core.v1.Node;
 import java.time.Duration;
 import java.util.Optional;
@@ -20,10 +22,10 @@ import org.slf4j.LoggerFactory;
 record NodeShutdown(PodShutdown pods, Readiness readiness, Reports reports, Supplier<Optional<Node>> stored,
     FencedHandover handover) {
   private static final Logger LOG = LoggerFactory.getLogger(NodeShutdown.class);
-  private static final Duration POLL = Duration.ofMillis(50);
   private static final Duration RELEASE_PERIOD = Duration.ofMillis(200);
   /** Short, because the API servers may be shutting down too. */
   private static final Duration REPORT_MAX = Duration.ofSeconds(5);
+  private static final Wait REPORT_WAIT = Wait.atMost(REPORT_MAX).every(Duration.ofMillis(50));
 
   /** The longest time that {@link #run} takes. */
   static Duration limit(LifeFlags.GracePeriods periods) {
@@ -36,37 +38,23 @@ record NodeShutdown(PodShutdown pods, Readiness readiness, Reports reports, Supp
         periods.ordinary().toSeconds(), periods.critical().toSeconds());
     readiness.shuttingDown();
     // Beside the stops, so that neither a slow pod nor an unreachable API delays the other.
-    var releases = Thread.ofVirtual().name("fenced handover").start(this::releaseFencedPods);
+    var releases = Workers.SYSTEM.named("fenced handover")
+        .repeat(RELEASE_PERIOD, () -> pods.stopped().forEach(handover::release));
     try {
       pods.stop(pod -> !PodPriority.isCritical(pod), periods.ordinary());
       awaitHandover(); // The drivers that unmount the volumes are critical pods.
       pods.stop(_ -> true, periods.critical());
       awaitHandover();
     } finally {
-      releases.interrupt();
+      releases.cancel();
     }
     pods.removeSandboxes();
-    for (long i = 0; i < REPORT_MAX.dividedBy(POLL) && (!reports.areWritten() || isReadyInApi()); i++) {
-      Thread.sleep(POLL);
-    }
+    REPORT_WAIT.until(() -> reports.areWritten() && !isReadyInApi());
     LOG.info("Finished the graceful node shutdown");
   }
 
-  private void releaseFencedPods() {
-    try {
-      while (true) {
-        pods.stopped().forEach(handover::release);
-        Thread.sleep(RELEASE_PERIOD);
-      }
-    } catch (InterruptedException ending) {
-      Thread.currentThread().interrupt();
-    }
-  }
-
   private void awaitHandover() throws InterruptedException {
-    for (long i = 0; i < REPORT_MAX.dividedBy(POLL) && pods.stopped().stream().anyMatch(handover::moves); i++) {
-      Thread.sleep(POLL);
-    }
+    REPORT_WAIT.until(() -> pods.stopped().stream().noneMatch(handover::moves));
   }
 
   private boolean isReadyInApi() {

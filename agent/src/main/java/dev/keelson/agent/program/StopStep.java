@@ -1,5 +1,6 @@
 package dev.keelson.agent.program;
 
+import dev.keelson.base.worker.Threads;
 import java.time.Duration;
 import java.util.Arrays;
 import org.slf4j.Logger;
@@ -23,7 +24,7 @@ final class StopStep {
    * @param what completes "Timed out while ..."
    */
   static void run(String what, Duration limit, Work work) throws InterruptedException {
-    var thread = Thread.ofPlatform().daemon().name(what).start(() -> {
+    var thread = Threads.startPlatform(what, () -> {
       try {
         work.run();
       } catch (InterruptedException late) {

@@ -1,6 +1,5 @@
 package dev.keelson.agent.runtime;
 
-import dev.keelson.agent.node.readiness.Worker;
 import dev.keelson.agent.pod.Signal;
 import dev.keelson.agent.pod.lifecycle.Loop;
 import dev.keelson.agent.pod.lifecycle.PodLifecycle;
@@ -10,6 +9,10 @@ import dev.keelson.agent.runtime.container.Inventory;
 import dev.keelson.agent.runtime.container.PodDependencies;
 import dev.keelson.agent.runtime.container.RuntimeSettings;
 import dev.keelson.agent.runtime.cri.CriFailure;
+import dev.keelson.base.worker.Next;
+import dev.keelson.base.worker.Threads;
+import dev.keelson.base.worker.Worker;
+import dev.keelson.base.worker.Workers;
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.event.EventRecorder;
 import dev.keelson.orchestrator.types.core.v1.Pod;
@@ -20,7 +23,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -28,16 +30,22 @@ import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Runs the pods that the API assigns to a node in its container runtime. */
+/**
+ * Runs the pods that the API assigns to a node in its container runtime. The {@link Loop} owns the pods, and the worker
+ * "runtime events" lists their containers. The public methods are for other threads.
+ */
 public final class PodNode implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(PodNode.class);
 
   /** The same as kubelet's relist period. */
   private static final Duration LOOK_PERIOD = Duration.ofSeconds(1);
 
-  private final ExecutorService executor =
-      Executors.newThreadPerTaskExecutor(Thread.ofVirtual().name("pods-", 0).factory());
-  private final Thread watcher = Worker.thread("runtime events", this::watch);
+  private final ExecutorService executor = Threads.executor("pods");
+  private final Worker watcher = Workers.SYSTEM.named("runtime events").firstAfter(LOOK_PERIOD).retryAfter(LOOK_PERIOD)
+      .onFailure(failed -> LOG.error("Failed to list the containers of the runtime", failed)).build(() -> {
+        look();
+        return Next.after(LOOK_PERIOD);
+      });
   private final PodDependencies podDependencies;
   private final PodThreads threads;
   private final Leftovers leftovers;
@@ -145,17 +153,6 @@ public final class PodNode implements AutoCloseable {
   }
 
   /** Containers terminate without notification, so they are checked regularly. */
-  private void watch() {
-    try {
-      while (true) {
-        Thread.sleep(LOOK_PERIOD);
-        Worker.attempt("list the containers of the runtime", this::look);
-      }
-    } catch (InterruptedException ending) {
-      Thread.currentThread().interrupt();
-    }
-  }
-
   private void look() {
     try {
       if (ask(pods -> pods.pods().isEmpty())) {
@@ -179,7 +176,7 @@ public final class PodNode implements AutoCloseable {
   /** The containers keep running. */
   @Override
   public void close() {
-    watcher.interrupt();
+    watcher.cancel();
     loop.close(); // First: it gives work to the threads.
     executor.shutdownNow();
   }

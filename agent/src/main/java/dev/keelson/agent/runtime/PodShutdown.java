@@ -4,10 +4,14 @@ import dev.keelson.agent.pod.Signal;
 import dev.keelson.agent.runtime.container.Inventory;
 import dev.keelson.agent.runtime.cri.Cri;
 import dev.keelson.agent.runtime.cri.CriFailure;
+import dev.keelson.base.worker.Threads;
+import dev.keelson.base.worker.Wait;
 import dev.keelson.orchestrator.types.core.v1.Pod;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -23,23 +27,25 @@ public record PodShutdown(PodNode node, Cri cri) {
   /** Stops the selected pods at the same time. Returns when they have stopped, or their time is over. */
   public void stop(Predicate<Pod> selected, Duration graceMax) throws InterruptedException {
     var signalled = new HashSet<String>();
-    for (var left = graceMax; ; left = left.minus(POLL)) {
-      // An agent that has just started may still be learning of its pods.
-      var signal = new Signal.NodeShutdown(left.isNegative() ? Duration.ZERO : left);
-      List<String> running = node.ask(lifecycle -> {
-        var pods = lifecycle.pods().stream().filter(pod -> selected.test(pod.pod())).toList();
-        pods.stream().filter(pod -> signalled.add(pod.uid())).forEach(pod -> lifecycle.handle(pod, signal));
-        return pods.stream().filter(pod -> pod.run().hasProcesses()).map(pod -> pod.run().spec().name()).toList();
-      });
-      if (running.isEmpty()) {
-        return;
-      }
-      if (left.plus(KILL_MAX).isNegative()) {
-        LOG.warn("These pods did not stop within the shutdown grace period: {}", String.join(", ", running));
-        return;
-      }
-      Thread.sleep(POLL);
+    var polls = new AtomicInteger();
+    Wait.forever().every(POLL)
+        .until(() -> signalPods(selected, signalled, graceMax.minus(POLL.multipliedBy(polls.getAndIncrement()))));
+  }
+
+  /** Signals the selected pods that have no signal yet. Returns whether all have stopped, or their time is over. */
+  private boolean signalPods(Predicate<Pod> selected, Set<String> signalled, Duration left) {
+    // An agent that has just started may still be learning of its pods.
+    var signal = new Signal.NodeShutdown(left.isNegative() ? Duration.ZERO : left);
+    List<String> running = node.ask(lifecycle -> {
+      var pods = lifecycle.pods().stream().filter(pod -> selected.test(pod.pod())).toList();
+      pods.stream().filter(pod -> signalled.add(pod.uid())).forEach(pod -> lifecycle.handle(pod, signal));
+      return pods.stream().filter(pod -> pod.run().hasProcesses()).map(pod -> pod.run().spec().name()).toList();
+    });
+    if (!running.isEmpty() && left.plus(KILL_MAX).isNegative()) {
+      LOG.warn("These pods did not stop within the shutdown grace period: {}", String.join(", ", running));
+      return true;
     }
+    return running.isEmpty();
   }
 
   /** The pods that a shutdown has stopped, until they are removed from the API. */
@@ -51,10 +57,10 @@ public record PodShutdown(PodNode node, Cri cri) {
   /** Leaves no shim that would delay the shutdown, and no reserved pod address. Volumes and logs stay. */
   public void removeSandboxes() throws InterruptedException {
     var uids = node.ask(lifecycle -> lifecycle.pods().stream().map(RuntimePod::uid).toList());
-    var removal = Thread.startVirtualThread(() -> {
+    var removal = Threads.start("sandbox removal", () -> {
       try {
         var threads = cri.sandboxes().list().stream().filter(sandbox -> uids.contains(Inventory.podUid(sandbox)))
-            .map(sandbox -> Thread.startVirtualThread(() -> remove(sandbox.getId()))).toList();
+            .map(sandbox -> Threads.start("sandbox removal", () -> remove(sandbox.getId()))).toList();
         for (var thread : threads) {
           thread.join();
         }

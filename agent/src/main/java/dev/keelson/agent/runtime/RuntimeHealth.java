@@ -5,10 +5,12 @@ import dev.keelson.agent.node.NodeHealth;
 import dev.keelson.agent.node.NodeImage;
 import dev.keelson.agent.node.Pressure;
 import dev.keelson.agent.node.readiness.Readiness;
-import dev.keelson.agent.node.readiness.Worker;
 import dev.keelson.agent.runtime.container.RuntimeState;
 import dev.keelson.agent.runtime.cri.Cri;
 import dev.keelson.agent.runtime.cri.CriFailure;
+import dev.keelson.base.worker.Next;
+import dev.keelson.base.worker.Worker;
+import dev.keelson.base.worker.Workers;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -19,8 +21,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The health of a node: that of its container runtime and its disk, checked every few seconds by a thread of its own,
- * and what the other parts of the agent report.
+ * The health of a node: that of its container runtime and its disk, and what the other parts of the agent report. The
+ * worker "node health" checks every few seconds and writes all fields; any thread reads the results.
  */
 public final class RuntimeHealth implements NodeHealth, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(RuntimeHealth.class);
@@ -34,23 +36,27 @@ public final class RuntimeHealth implements NodeHealth, AutoCloseable {
   private final Cri cri;
   private final Supplier<Set<Pressure>> pressures;
   private final Readiness readiness;
-  private final Thread thread;
+  private final Worker worker = Workers.SYSTEM.named("node health").build(this::check);
 
-  /** Set before the thread starts, and not again. */
+  /** These two are set before the worker starts, and not again. */
   private Runnable changed = () -> { };
   private Runnable diskProbe = () -> { };
-  private volatile List<String> problems = List.of("container runtime status check may not have completed yet");
+  private volatile Status status = new Status(
+      List.of("container runtime status check may not have completed yet"), List.of(), Optional.empty());
   private volatile List<NodeImage> images = List.of();
-  private volatile List<HandlerFeatures> handlers = List.of();
-  private volatile Optional<Boolean> groupsPolicy = Optional.empty();
   /** Those that have been logged. */
   private List<String> warnings = List.of();
+
+  private record Status(List<String> problems, List<HandlerFeatures> handlers, Optional<Boolean> groupsPolicy) {
+    Status withProblem(String problem) {
+      return new Status(List.of(problem), handlers, groupsPolicy);
+    }
+  }
 
   private RuntimeHealth(Cri cri, Supplier<Set<Pressure>> pressures, Readiness readiness) {
     this.readiness = readiness;
     this.cri = cri;
     this.pressures = pressures;
-    this.thread = Worker.thread("vitals", this::run);
   }
 
   /** Asks once: a node that is well when its agent comes back never ceased to be. */
@@ -70,31 +76,23 @@ public final class RuntimeHealth implements NodeHealth, AutoCloseable {
     this.diskProbe = diskProbe;
     this.changed = changed;
     readiness.onChange(changed);
-    thread.start();
+    worker.start();
   }
 
-  private void run() {
-    try {
-      while (true) {
-        var before = problems;
-        readiness.watch("the container runtime", STALL, this::ask);
-        if (!before.equals(problems)) {
-          changed.run();
-        }
-        readiness.watch("the disk", STALL, diskProbe);
-        Thread.sleep(problems.isEmpty() ? PERIOD : PERIOD_TROUBLED);
-      }
-    } catch (InterruptedException ending) {
-      Thread.currentThread().interrupt();
+  private Next check() {
+    var before = status.problems();
+    readiness.watch("the container runtime", STALL, this::ask);
+    if (!before.equals(status.problems())) {
+      changed.run();
     }
+    readiness.watch("the disk", STALL, diskProbe);
+    return Next.after(status.problems().isEmpty() ? PERIOD : PERIOD_TROUBLED);
   }
 
   private void ask() {
     try {
       var state = new RuntimeState(cri.verboseStatus());
-      handlers = state.handlers();
-      groupsPolicy = Optional.of(state.hasGroupsPolicy());
-      problems = state.problems();
+      status = new Status(state.problems(), state.handlers(), Optional.of(state.hasGroupsPolicy()));
       state.warnings().stream().filter(warning -> !warnings.contains(warning))
           .forEach(warning -> LOG.warn("The container runtime reports {}", warning));
       warnings = state.warnings();
@@ -102,15 +100,15 @@ public final class RuntimeHealth implements NodeHealth, AutoCloseable {
           Stream.concat(image.getRepoDigestsList().stream(), image.getRepoTagsList().stream()).toList(),
           image.getSize())).filter(image -> !image.names().isEmpty()).toList();
     } catch (CriFailure silent) {
-      problems = List.of("container runtime is down: " + silent.text());
+      status = status.withProblem("container runtime is down: " + silent.text());
     } catch (RuntimeException broken) {
-      problems = List.of("container runtime status check failed: " + broken);
+      status = status.withProblem("container runtime status check failed: " + broken);
     }
   }
 
   @Override
   public List<String> problems() {
-    return Stream.concat(problems.stream(), readiness.problems().stream()).toList();
+    return Stream.concat(status.problems().stream(), readiness.problems().stream()).toList();
   }
 
   @Override
@@ -130,16 +128,16 @@ public final class RuntimeHealth implements NodeHealth, AutoCloseable {
 
   @Override
   public List<HandlerFeatures> runtimeHandlers() {
-    return handlers;
+    return status.handlers();
   }
 
   @Override
   public Optional<Boolean> hasGroupsPolicy() {
-    return groupsPolicy;
+    return status.groupsPolicy();
   }
 
   @Override
   public void close() {
-    thread.interrupt();
+    worker.cancel();
   }
 }

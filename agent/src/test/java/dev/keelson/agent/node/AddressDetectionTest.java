@@ -3,10 +3,12 @@ package dev.keelson.agent.node;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.keelson.base.worker.SteppedWorkers;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -87,9 +89,23 @@ final class AddressDetectionTest {
   }
 
   private String start(Path data) throws InterruptedException {
-    var pauses = new ArrayList<Duration>();
-    var address = AddressDetection.await(machine, data, pauses::add).address();
-    return address + " after " + pauses.stream().reduce(Duration.ZERO, Duration::plus).toSeconds() + " s";
+    var clock = new SteppedWorkers().clock();
+    var address = AddressDetection.await(machine, data, clock).address();
+    return address + " after " + Duration.ofNanos(clock.monotonicNanos()).toSeconds() + " s";
+  }
+
+  @Test
+  void the_watch_reports_a_new_address_once() {
+    var workers = new SteppedWorkers();
+    var reasons = new ArrayList<String>();
+    machine.ipv4 = Optional.of("10.0.0.7");
+    AddressDetection.choose(machine, Duration.ZERO).orElseThrow().watch(reasons::add, workers);
+    workers.advance(Duration.ofMinutes(1));
+    assertEquals(List.of(), reasons);
+    machine.ipv4 = Optional.of("10.8.0.2");
+    workers.advance(Duration.ofMinutes(1));
+    assertEquals(1, reasons.size());
+    assertTrue(workers.isIdle());
   }
 
   @Test

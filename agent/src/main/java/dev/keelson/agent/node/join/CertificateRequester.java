@@ -1,6 +1,7 @@
 package dev.keelson.agent.node.join;
 
 import dev.keelson.base.time.Backoff;
+import dev.keelson.base.worker.Wait;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.pki.Identity;
@@ -14,6 +15,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -55,17 +57,19 @@ final class CertificateRequester {
   private Identity await(ObjectKey key, NodeCredentials.Application application, Backoff pauses, Duration limit)
       throws IOException, InterruptedException {
     var end = clock.instant().plus(limit);
-    for (int attempt = 1; clock.instant().isBefore(end); attempt++) {
-      Thread.sleep(pauses.after(attempt));
+    return Wait.forever().backingOff(pauses).<Identity, IOException>untilPresent(() -> {
+      if (!clock.instant().isBefore(end)) {
+        throw new IOException("the certificate request " + key.name() + " was not approved within "
+            + limit.toMinutes() + " minutes; to approve it, run: kubectl certificate approve " + key.name());
+      }
       var status = client.get(CertificateSigningRequest.TYPE, key).status();
       var certificate = status.certificate();
       if (certificate.length > 0) {
-        return application.granted(NodeCredentials.chain(certificate, key.name()));
+        return Optional.of(application.granted(NodeCredentials.chain(certificate, key.name())));
       }
       refuse(key, status);
-    }
-    throw new IOException("the certificate request " + key.name() + " was not approved within "
-        + limit.toMinutes() + " minutes; to approve it, run: kubectl certificate approve " + key.name());
+      return Optional.empty();
+    }).orElseThrow();
   }
 
   private static void refuse(ObjectKey key, CertificateSigningRequestStatus status) throws IOException {

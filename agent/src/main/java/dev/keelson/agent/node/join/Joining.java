@@ -1,6 +1,8 @@
 package dev.keelson.agent.node.join;
 
 import dev.keelson.base.UserError;
+import dev.keelson.base.worker.Threads;
+import dev.keelson.base.worker.Wait;
 import dev.keelson.orchestrator.client.Transport;
 import dev.keelson.orchestrator.client.Unreachable;
 import dev.keelson.orchestrator.client.https.HttpsTransport;
@@ -18,6 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import javax.net.ssl.SSLException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -88,22 +91,26 @@ public final class Joining {
   }
 
   private void join(JoinTicket ticket, DiscoveredCluster cluster) throws IOException, InterruptedException {
-    for (int attempt = 1; ; attempt++) {
-      try {
-        membership.join(ticket.servers(), cluster);
-        return;
-      } catch (Refusal | Unreachable failed) {
-        if (failed instanceof Refusal refused && refused.code() < 500 && refused.code() != 429) {
-          throw new UserError("the cluster refuses this node's certificate request (" + refused.text()
-              + "): get a new token with \"keelson token\" on a server", refused);
-        }
-        if (attempt == ATTEMPTS_MAX) {
-          throw new UserError(cluster.server() + " did not process this node's certificate request ("
-              + failed.getMessage() + "): check that server, and start the agent again", failed);
-        }
-        LOG.info("Failed to request this node's certificate; will retry: {}", failed.getMessage());
-        Thread.sleep(retry);
+    var attempts = new AtomicInteger();
+    Wait.forever().every(retry).until(() -> tryToJoin(ticket, cluster, attempts.incrementAndGet()));
+  }
+
+  private boolean tryToJoin(JoinTicket ticket, DiscoveredCluster cluster, int attempt)
+      throws IOException, InterruptedException {
+    try {
+      membership.join(ticket.servers(), cluster);
+      return true;
+    } catch (Refusal | Unreachable failed) {
+      if (failed instanceof Refusal refused && refused.code() < 500 && refused.code() != 429) {
+        throw new UserError("the cluster refuses this node's certificate request (" + refused.text()
+            + "): get a new token with \"keelson token\" on a server", refused);
       }
+      if (attempt == ATTEMPTS_MAX) {
+        throw new UserError(cluster.server() + " did not process this node's certificate request ("
+            + failed.getMessage() + "): check that server, and start the agent again", failed);
+      }
+      LOG.info("Failed to request this node's certificate; will retry: {}", failed.getMessage());
+      return false;
     }
   }
 
@@ -163,9 +170,8 @@ public final class Joining {
   private List<Response> ask(List<String> servers, Duration limit) throws IOException, InterruptedException {
     var credentials = Kubeconfig.read(membership.kubeconfigs().getFirst());
     var arriving = new LinkedBlockingQueue<Response>(servers.size());
-    var requests = servers.stream().map(server ->
-        Thread.startVirtualThread(() -> arriving.add(new Response(server, verdict(credentials.withServer(server))))))
-        .toList();
+    var requests = servers.stream().map(server -> Threads.start("join check",
+        () -> arriving.add(new Response(server, verdict(credentials.withServer(server)))))).toList();
     var responses = new ArrayList<Response>();
     var end = clock.instant().plus(limit);
     try {

@@ -1,5 +1,8 @@
 package dev.keelson.agent.node.join;
 
+import dev.keelson.base.worker.Next;
+import dev.keelson.base.worker.Worker;
+import dev.keelson.base.worker.Workers;
 import dev.keelson.orchestrator.client.RestClient;
 import dev.keelson.orchestrator.client.Transport;
 import dev.keelson.orchestrator.client.Unreachable;
@@ -22,12 +25,13 @@ import org.slf4j.LoggerFactory;
 
 /**
  * API access with the node's own certificate, which is renewed before it expires. Requests that are in progress at that
- * moment fail and are retried like after any lost connection.
+ * moment fail and are retried like after any lost connection. The worker "certificate renewal" renews it, under the
+ * same lock as {@link #adopt}; requests are for any thread.
  */
 public final class MemberTransport implements Transport, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(MemberTransport.class);
 
-  /** The longest single sleep, because the clock may be changed or the machine suspended. */
+  /** The worker reads the clock this often, because the clock may be changed or the machine suspended. */
   private static final Duration LOOK_PERIOD = Duration.ofMinutes(1);
   /** How often the files are read, and a refused renewal is tried again. */
   private static final Duration RETRY_PERIOD = Duration.ofHours(1);
@@ -38,9 +42,14 @@ public final class MemberTransport implements Transport, AutoCloseable {
   private final LearnedServers learned;
   private final InstantSource clock;
   private final Consumer<String> expired;
-  private final Thread keeper;
+  private final Worker worker = Workers.SYSTEM.named("certificate renewal").build(this::maintain);
   private final LongAdder renewalErrors = new LongAdder();
   private volatile ServerRing servers;
+
+  // Only the worker uses these. They describe the pause before its next check of the certificate.
+  private Instant pauseStart = Instant.EPOCH;
+  private Instant pauseEnd = Instant.EPOCH;
+  private Duration pauseLeft = Duration.ZERO;
 
   private MemberTransport(Membership membership, LearnedServers learned, InstantSource clock, Consumer<String> expired)
       throws IOException {
@@ -49,7 +58,6 @@ public final class MemberTransport implements Transport, AutoCloseable {
     this.clock = clock;
     this.expired = expired;
     this.servers = ServerRing.read(membership.kubeconfigs(), learned, "kubelet");
-    this.keeper = Thread.ofVirtual().name("certificate renewal").unstarted(this::keep);
   }
 
   /**
@@ -60,21 +68,26 @@ public final class MemberTransport implements Transport, AutoCloseable {
   public static MemberTransport open(Membership membership, LearnedServers learned, InstantSource clock,
       Consumer<String> expired) throws IOException {
     var transport = new MemberTransport(membership, learned, clock, expired);
-    transport.keeper.start();
+    transport.worker.start();
     return transport;
   }
 
-  private void keep() {
-    try {
+  /** A pause ends early when the clock is set back, or jumps forward as it does when the machine resumes. */
+  private Next maintain() throws InterruptedException {
+    var now = clock.instant();
+    if (!pauseLeft.isPositive() || now.isBefore(pauseStart) || !now.isBefore(pauseEnd)) {
       var problem = problem();
-      while (problem.isEmpty()) {
-        sleep(renewIfDue());
-        problem = problem();
+      if (problem.isPresent()) {
+        expired.accept(problem.get() + Joining.REMEDY);
+        return Next.done();
       }
-      expired.accept(problem.get() + Joining.REMEDY);
-    } catch (InterruptedException ending) {
-      Thread.currentThread().interrupt();
+      pauseLeft = renewIfDue();
+      pauseStart = clock.instant();
+      pauseEnd = pauseStart.plus(pauseLeft);
     }
+    var step = Collections.min(List.of(pauseLeft, LOOK_PERIOD));
+    pauseLeft = pauseLeft.minus(step);
+    return Next.after(step);
   }
 
   private Optional<String> problem() {
@@ -93,18 +106,6 @@ public final class MemberTransport implements Transport, AutoCloseable {
           : Optional.empty();
     } catch (IOException | Refusal | Unreachable undecided) {
       return Optional.empty();
-    }
-  }
-
-  /** Ends early when the clock is set back, or jumps forward as it does when the machine resumes. */
-  private void sleep(Duration pause) throws InterruptedException {
-    var start = clock.instant();
-    var end = start.plus(pause);
-    for (var left = pause; left.isPositive() && clock.instant().isBefore(end); left = left.minus(LOOK_PERIOD)) {
-      Thread.sleep(Collections.min(List.of(left, LOOK_PERIOD)));
-      if (clock.instant().isBefore(start)) {
-        return;
-      }
     }
   }
 
@@ -173,7 +174,7 @@ public final class MemberTransport implements Transport, AutoCloseable {
 
   @Override
   public void close() {
-    keeper.interrupt();
+    worker.cancel();
     servers.close();
   }
 }

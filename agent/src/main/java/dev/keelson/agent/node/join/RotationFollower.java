@@ -1,7 +1,9 @@
 package dev.keelson.agent.node.join;
 
-import dev.keelson.agent.node.readiness.Worker;
 import dev.keelson.base.time.Backoff;
+import dev.keelson.base.worker.Next;
+import dev.keelson.base.worker.Worker;
+import dev.keelson.base.worker.Workers;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.Patch;
@@ -12,12 +14,13 @@ import dev.keelson.orchestrator.types.core.v1.Node;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Takes up rotated keys when the node's annotation asks for it, and reports when that is done. Any thread. */
+/**
+ * Takes up rotated keys when the node's annotation asks for it, and reports when that is done. The worker "key
+ * rotation" does the work; an informer's thread writes the annotations.
+ */
 public final class RotationFollower implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(RotationFollower.class);
   private static final Backoff BACKOFF = new Backoff(Duration.ofMillis(200), Duration.ofMinutes(1));
@@ -26,8 +29,7 @@ public final class RotationFollower implements AutoCloseable {
   private final ObjectKey node;
   private final ApiClient client;
   private final Adoption adoption;
-  private final Semaphore changes = new Semaphore(0);
-  private final Thread thread = Worker.thread("key rotation", this::run);
+  private final Worker worker = Workers.SYSTEM.named("key rotation").backoff(BACKOFF).build(this::follow);
   private volatile Annotations annotations = new Annotations("", "");
 
   private record Annotations(String wanted, String used) {}
@@ -48,7 +50,7 @@ public final class RotationFollower implements AutoCloseable {
 
   public static RotationFollower start(NodeRotation rotation, String nodeName, ApiClient client, Adoption adoption) {
     var follower = new RotationFollower(rotation, nodeName, client, adoption);
-    follower.thread.start();
+    follower.worker.start();
     return follower;
   }
 
@@ -57,26 +59,14 @@ public final class RotationFollower implements AutoCloseable {
     var now = new Annotations(rotation.wanted(object), rotation.used(object));
     if (ObjectKey.of(object).equals(node) && !now.equals(annotations)) {
       annotations = now;
-      changes.release();
+      worker.wake();
     }
   }
 
-  private void run() {
-    try {
-      for (int failures = 0; ; failures = attempt() ? 0 : failures + 1) {
-        var _ = changes.tryAcquire(
-            failures == 0 ? Long.MAX_VALUE : BACKOFF.after(failures).toMillis(), TimeUnit.MILLISECONDS);
-        changes.drainPermits();
-      }
-    } catch (InterruptedException ending) {
-      Thread.currentThread().interrupt();
-    }
-  }
-
-  private boolean attempt() throws InterruptedException {
+  private Next follow() throws InterruptedException {
     var now = annotations;
     if (now.wanted().isEmpty() || now.wanted().equals(now.used())) {
-      return true;
+      return Next.idle();
     }
     try {
       var used = adoption.adopt(now.wanted());
@@ -86,15 +76,15 @@ public final class RotationFollower implements AutoCloseable {
         client.patch(Node.TYPE, node, Patch.merge(patch));
         LOG.info("Followed the cluster's key rotation: {}={}", rotation.usedAnnotation(), used.get());
       }
-      return used.isPresent();
+      return used.isPresent() ? Next.idle() : Next.retry();
     } catch (IOException | Refusal | Unreachable failed) {
       LOG.warn("Failed to follow the cluster's key rotation; will retry: {}", failed.getMessage());
-      return false;
+      return Next.retry();
     }
   }
 
   @Override
   public void close() {
-    thread.interrupt();
+    worker.cancel();
   }
 }

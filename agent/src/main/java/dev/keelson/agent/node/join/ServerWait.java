@@ -1,6 +1,7 @@
 package dev.keelson.agent.node.join;
 
 import dev.keelson.base.UserError;
+import dev.keelson.base.worker.Wait;
 import dev.keelson.orchestrator.client.https.ServerAddress;
 import dev.keelson.orchestrator.client.join.ClusterDiscovery;
 import dev.keelson.orchestrator.client.join.DiscoveredCluster;
@@ -52,9 +53,8 @@ final class ServerWait {
   /** Only connects, because TLS would slow the server's start. */
   private static void awaitPort(List<String> servers, InstantSource clock) throws InterruptedException {
     var end = clock.instant().plus(CLOSED_MAX);
-    while (servers.stream().noneMatch(ServerWait::accepts) && clock.instant().isBefore(end)) {
-      Thread.sleep(PAUSE);
-    }
+    Wait.forever().every(PAUSE)
+        .until(() -> servers.stream().anyMatch(ServerWait::accepts) || !clock.instant().isBefore(end));
   }
 
   private static boolean accepts(String server) {

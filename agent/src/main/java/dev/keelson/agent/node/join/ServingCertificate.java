@@ -1,6 +1,8 @@
 package dev.keelson.agent.node.join;
 
-import dev.keelson.agent.node.readiness.Worker;
+import dev.keelson.base.worker.Next;
+import dev.keelson.base.worker.Worker;
+import dev.keelson.base.worker.Workers;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.Patch;
@@ -27,8 +29,6 @@ import java.time.InstantSource;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -36,7 +36,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The certificate of the agent's HTTPS port. It is self-signed until the cluster has signed one, which is stored and
- * renewed. An annotation of the Node tells the API servers whether they can verify it.
+ * renewed. An annotation of the Node tells the API servers whether they can verify it. The worker "serving
+ * certificate" owns the fields, except that other threads read {@code signed} and write {@code rotated}.
  */
 public final class ServingCertificate implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(ServingCertificate.class);
@@ -51,13 +52,13 @@ public final class ServingCertificate implements AutoCloseable {
   private final Settings settings;
   private final ApiClient client;
   private final InstantSource clock;
-  private final Semaphore rotations = new Semaphore(0);
+  private final Worker worker = Workers.SYSTEM.named("serving certificate").build(this::maintain);
   private final LongAdder renewalErrors = new LongAdder();
-  /** Written only by the thread, once it runs. */
   private volatile Optional<Identity> signed;
   /** The cluster's CAs after a rotation, the one that signs first; empty before. */
   private volatile List<X509Certificate> rotated = List.of();
-  private Optional<Thread> thread = Optional.empty();
+  private Server presenter = _ -> { };
+  private Supplier<List<InetAddress>> optionalAddresses = List::of;
   /** The optional addresses of the last request. If they were not granted, only a renewal requests them again. */
   private List<InetAddress> requested = List.of();
 
@@ -110,7 +111,7 @@ public final class ServingCertificate implements AutoCloseable {
   boolean adopt(List<X509Certificate> authorities) {
     if (!authorities.equals(rotated)) {
       rotated = authorities;
-      rotations.release();
+      worker.wake();
     }
     return signed.map(this::isOfPresentAuthority).orElse(true);
   }
@@ -136,16 +137,13 @@ public final class ServingCertificate implements AutoCloseable {
 
   /** The same with further addresses, which are left out if the cluster does not approve them. */
   public void start(Server server, Supplier<List<InetAddress>> optional) {
-    thread = Optional.of(Worker.thread("serving certificate", () -> {
-      try {
-        while (true) {
-          var _ = rotations.tryAcquire(attempt(server, optional.get()).toMillis(), TimeUnit.MILLISECONDS);
-        }
-      } catch (InterruptedException ending) {
-        Thread.currentThread().interrupt();
-      }
-    }));
-    thread.get().start();
+    presenter = server;
+    optionalAddresses = optional;
+    worker.start();
+  }
+
+  private Next maintain() throws InterruptedException {
+    return Next.after(attempt(presenter, optionalAddresses.get()));
   }
 
   /** Returns when to look again. */
@@ -252,6 +250,6 @@ public final class ServingCertificate implements AutoCloseable {
 
   @Override
   public void close() {
-    thread.ifPresent(Thread::interrupt);
+    worker.cancel();
   }
 }

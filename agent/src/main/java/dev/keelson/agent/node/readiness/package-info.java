@@ -2,8 +2,8 @@
  * Collects which parts of the agent cannot do their work, so that the node is not Ready meanwhile.
  *
  * <p>Enter at {@link dev.keelson.agent.node.readiness.Readiness}. Each part reports to its own {@link
- * dev.keelson.agent.node.readiness.PartHealth}, from any thread. {@link dev.keelson.agent.node.readiness.Worker} keeps
- * the death of a thread from going unnoticed.
+ * dev.keelson.agent.node.readiness.PartHealth}, from any thread. {@link dev.keelson.agent.node.readiness.WorkerDeath}
+ * makes the agent exit when a worker dies.
  *
  * <p>Must not know: any other package of the agent, the API.
  */

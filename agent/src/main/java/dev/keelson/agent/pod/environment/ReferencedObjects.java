@@ -3,6 +3,7 @@ package dev.keelson.agent.pod.environment;
 import static java.util.Objects.requireNonNull;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.base.worker.Threads;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.ResourceType;
@@ -25,8 +26,6 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Executor;
-import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.ReentrantLock;
@@ -42,7 +41,6 @@ public final class ReferencedObjects {
   private static final Duration WAIT = Duration.ofSeconds(5);
   /** The same while no request has been answered since the last one timed out; a pod may need many objects. */
   private static final Duration WAIT_IN_OUTAGE = Duration.ofMillis(500);
-  private static final Executor REQUESTS = task -> Thread.ofVirtual().name("objects").start(task);
 
   /** From here on, HTTP's codes say that the server is to blame. */
   private static final int SERVER_ERRORS = 500;
@@ -147,8 +145,7 @@ public final class ReferencedObjects {
     if (isCurrent) {
       return last.get();
     }
-    var request = new FutureTask<>(() -> fetch(reference));
-    REQUESTS.execute(request);
+    var request = Threads.submit("objects", () -> fetch(reference));
     try {
       return request.get((outage ? WAIT_IN_OUTAGE : WAIT).toMillis(), TimeUnit.MILLISECONDS);
     } catch (TimeoutException silence) {

@@ -1,35 +1,35 @@
 package dev.keelson.agent.pod.lifecycle;
 
-import dev.keelson.agent.node.readiness.Worker;
+import dev.keelson.base.worker.Next;
+import dev.keelson.base.worker.Worker;
+import dev.keelson.base.worker.Workers;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.ArrayList;
-import java.util.concurrent.ArrayBlockingQueue;
-import java.util.concurrent.BlockingQueue;
+import java.time.temporal.ChronoUnit;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/** The thread that owns a {@link PodLifecycle} and its timers. Other threads pass tasks to it by {@link #post}. */
+/**
+ * Runs a {@link PodLifecycle} and its timers on the worker "pod lifecycle", which owns both. Other threads pass tasks
+ * to it by {@link #post}. It runs the waiting tasks as one batch, and the due timers before and after that batch.
+ */
 public final class Loop implements AutoCloseable {
-  /** Above this number, callers block, and so does the watch that they process. */
-  private static final int WAITING_MAX = 4_096;
-
+  private static final Logger LOG = LoggerFactory.getLogger(Loop.class);
   private static final Duration IDLE = Duration.ofSeconds(1);
 
-  private final BlockingQueue<Runnable> inbox = new ArrayBlockingQueue<>(WAITING_MAX);
   private final Timers timers;
   private final InstantSource clock;
   private final Consumer<Throwable> fault;
-  private final Thread thread;
+  private final Worker worker;
 
-  /** Set before the thread starts, and not again. */
+  /** This is set before the worker starts, and not again. */
   private Runnable afterwards = () -> { };
-  /** Released and replaced after each task. */
+  private boolean inBatch;
+  /** The worker releases and replaces this after each task and each batch. Other threads wait for it. */
   private volatile CountDownLatch progress = new CountDownLatch(1);
-  /** The interrupt alone is not enough, because a task may clear it. */
-  private volatile boolean closed;
 
   /**
    * The loop starts with {@link #begin}, because objects that it calls may need it in their constructors.
@@ -37,10 +37,17 @@ public final class Loop implements AutoCloseable {
    * @param fault is called after an {@link Error}, which stops the loop; a task that throws an exception is only logged
    */
   public Loop(Timers timers, InstantSource clock, Consumer<Throwable> fault) {
+    this(timers, clock, fault, Workers.SYSTEM);
+  }
+
+  Loop(Timers timers, InstantSource clock, Consumer<Throwable> fault, Workers workers) {
     this.timers = timers;
     this.clock = clock;
     this.fault = fault;
-    this.thread = Thread.ofPlatform().name("keeper").daemon().unstarted(this::run);
+    this.worker = workers.named("pod lifecycle").onPlatformThread().build(() -> {
+      runOrStop(this::endBatch);
+      return Next.after(untilNext());
+    });
   }
 
   /**
@@ -50,15 +57,12 @@ public final class Loop implements AutoCloseable {
    */
   public void begin(Runnable afterwards) {
     this.afterwards = afterwards;
-    thread.start();
+    worker.start();
   }
 
+  /** Blocks while 4,096 tasks wait, which also holds back the watch that the caller processes. */
   public void post(Runnable work) {
-    try {
-      inbox.put(work);
-    } catch (InterruptedException ending) {
-      Thread.currentThread().interrupt();
-    }
+    worker.post(() -> runOrStop(() -> runTask(work)));
   }
 
   /** Holds a permit while the task waits, so that one sender's backlog cannot delay all others. Not from the loop. */
@@ -77,35 +81,42 @@ public final class Loop implements AutoCloseable {
   /** Returns when the loop has finished any task: one with a long backlog is busy, and not hung. */
   public void awaitProgress() throws InterruptedException {
     var next = progress;
-    var _ = inbox.offer(() -> { }); // for a loop that is idle
+    worker.wake(); // The loop may be idle.
     next.await();
   }
 
   private void runTask(Runnable task) {
-    Worker.attempt("run a task of the pod lifecycle", task);
+    if (!inBatch) {
+      inBatch = true;
+      worker.wake(); // The worker ends the batch after the tasks that are waiting now.
+      timers.advance(clock.instant());
+    }
+    try {
+      task.run();
+    } catch (RuntimeException failed) {
+      LOG.error("Failed to run a task of the pod lifecycle", failed);
+    }
+    signalProgress();
+  }
+
+  private void endBatch() {
+    inBatch = false;
+    timers.advance(clock.instant());
+    afterwards.run();
+    signalProgress();
+  }
+
+  private void signalProgress() {
     var reached = progress;
     progress = new CountDownLatch(1);
     reached.countDown();
   }
 
-  private void run() {
+  private void runOrStop(Runnable step) {
     try {
-      var batch = new ArrayList<Runnable>();
-      while (!closed) {
-        var first = inbox.poll(untilNext().toNanos(), TimeUnit.NANOSECONDS);
-        if (first != null) {
-          batch.add(first);
-          inbox.drainTo(batch);
-        }
-        timers.advance(clock.instant());
-        batch.forEach(this::runTask);
-        batch.clear();
-        timers.advance(clock.instant());
-        afterwards.run();
-      }
-    } catch (InterruptedException ending) {
-      Thread.currentThread().interrupt();
+      step.run();
     } catch (RuntimeException | Error broken) {
+      worker.cancel();
       fault.accept(broken);
     }
   }
@@ -118,10 +129,9 @@ public final class Loop implements AutoCloseable {
   /** Returns when the work that is being done is done; what waits is not begun. */
   @Override
   public void close() {
-    closed = true;
-    thread.interrupt();
+    worker.cancel();
     try {
-      thread.join();
+      var _ = worker.awaitEnd(ChronoUnit.FOREVER.getDuration());
     } catch (InterruptedException hurried) {
       Thread.currentThread().interrupt();
     }

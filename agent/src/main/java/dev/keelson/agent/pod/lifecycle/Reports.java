@@ -1,7 +1,9 @@
 package dev.keelson.agent.pod.lifecycle;
 
-import dev.keelson.agent.node.readiness.Worker;
 import dev.keelson.base.time.Backoff;
+import dev.keelson.base.worker.Next;
+import dev.keelson.base.worker.Worker;
+import dev.keelson.base.worker.Workers;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.Deletion;
 import dev.keelson.orchestrator.client.ObjectKey;
@@ -29,7 +31,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Writes reports to the API with a few workers: only the newest one of each pod, and one at a time per pod. The loop
- * adds reports and the workers take them; the number of pods limits how many can wait.
+ * adds reports and the workers named "pod status" take them; the number of pods limits how many can wait.
  */
 public final class Reports implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Reports.class);
@@ -48,7 +50,7 @@ public final class Reports implements AutoCloseable {
   private final Map<ObjectKey, Report> newest = new ConcurrentHashMap<>();
   private final AtomicInteger writing = new AtomicInteger();
   private final WorkQueue<ObjectKey> keys;
-  private final List<Thread> workers = new ArrayList<>();
+  private final List<Worker> workers = new ArrayList<>();
   private final ReentrantLock lock = new ReentrantLock();
   private final Condition writeEnded = lock.newCondition();
 
@@ -81,9 +83,9 @@ public final class Reports implements AutoCloseable {
       ApiClient client, int inFlightMax, InstantSource clock, Optional<UnsentReports> unsent) {
     var reports = new Reports(client, clock, unsent);
     for (int i = 0; i < inFlightMax; i++) {
-      reports.workers.add(Worker.thread("reports-" + i, reports::work));
+      reports.workers.add(Workers.SYSTEM.named("pod status").build(reports::work));
     }
-    reports.workers.forEach(Thread::start);
+    reports.workers.forEach(Worker::start);
     return reports;
   }
 
@@ -138,14 +140,10 @@ public final class Reports implements AutoCloseable {
     }
   }
 
-  private void work() {
-    try {
-      for (var key = keys.take(); key.isPresent(); key = keys.take()) {
-        write(key.get());
-      }
-    } catch (InterruptedException ending) {
-      Thread.currentThread().interrupt();
-    }
+  private Next work() throws InterruptedException {
+    var key = keys.take();
+    key.ifPresent(this::write);
+    return key.isPresent() ? Next.now() : Next.done();
   }
 
   /** Whether no report is waiting or being written. */
@@ -219,6 +217,6 @@ public final class Reports implements AutoCloseable {
   @Override
   public void close() {
     keys.close();
-    workers.forEach(Thread::interrupt);
+    workers.forEach(Worker::cancel);
   }
 }

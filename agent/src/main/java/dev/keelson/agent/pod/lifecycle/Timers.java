@@ -1,18 +1,21 @@
 package dev.keelson.agent.pod.lifecycle;
 
-import dev.keelson.agent.node.readiness.Worker;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.PriorityQueue;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Tasks by time; those of the same time in the order in which they were added. Owned by the loop. It contains a few
  * entries for each pod.
  */
 public final class Timers {
+  private static final Logger LOG = LoggerFactory.getLogger(Timers.class);
+
   private final PriorityQueue<Entry> entries =
       new PriorityQueue<>(Comparator.comparing(Entry::at).thenComparingLong(Entry::order));
   private long ordered;
@@ -49,7 +52,11 @@ public final class Timers {
     for (var next = entries.peek(); next != null && !next.at().isAfter(time); next = entries.peek()) {
       entries.remove();
       now = next.at().isAfter(now) ? next.at() : now;
-      Worker.attempt("run a timer of the pod lifecycle", next.action());
+      try {
+        next.action().run();
+      } catch (RuntimeException failed) {
+        LOG.error("Failed to run a timer of the pod lifecycle", failed);
+      }
     }
     now = time.isAfter(now) ? time : now;
   }

@@ -1,7 +1,7 @@
 /**
  * Manages pods on behalf of a runtime, simulated or real, for one node or for thousands.
  *
- * <p>Enter at {@link dev.keelson.agent.pod.lifecycle.PodLifecycle}. One thread, that of {@link
+ * <p>Enter at {@link dev.keelson.agent.pod.lifecycle.PodLifecycle}. One worker, that of {@link
  * dev.keelson.agent.pod.lifecycle.Loop}, owns the state of every pod and all timers. It passes new statuses to {@link
  * dev.keelson.agent.pod.lifecycle.Reports}, where a few workers write them to the API.
  *

@@ -1,27 +1,22 @@
 package dev.keelson.agent.pod.probe;
 
 import dev.keelson.agent.pod.probe.ProbeResult.Verdict;
+import dev.keelson.base.worker.Next;
+import dev.keelson.base.worker.Threads;
+import dev.keelson.base.worker.Worker;
+import dev.keelson.base.worker.Workers;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/**
- * A {@link ProbeLoop} with one platform thread that sleeps between probes, and a virtual thread for each running probe.
- */
+/** A {@link ProbeLoop} whose owner is the worker "probes". Each running probe has a virtual thread. */
 final class ThreadProbeLoop implements ProbeLoop {
-  private static final Thread.Builder ASKERS = Thread.ofVirtual().name("probe-", 0);
-
   private final InstantSource clock;
-  private final ScheduledThreadPoolExecutor owner =
-      new ScheduledThreadPoolExecutor(1, Thread.ofPlatform().name("probes").daemon().factory());
+  private final Worker owner = Workers.SYSTEM.named("probes").onPlatformThread().start(Next::idle);
 
   ThreadProbeLoop(InstantSource clock) {
     this.clock = clock;
-    owner.setRemoveOnCancelPolicy(true);
   }
 
   @Override
@@ -36,27 +31,13 @@ final class ThreadProbeLoop implements ProbeLoop {
 
   @Override
   public Pending after(Duration delay, Runnable task) {
-    try {
-      var planned = owner.schedule(() -> logged(task), delay.toNanos(), TimeUnit.NANOSECONDS);
-      return () -> planned.cancel(false);
-    } catch (RejectedExecutionException closed) {
-      return () -> { };
-    }
-  }
-
-  /** An executor keeps exceptions for the caller's Future, which is not used here. */
-  private static void logged(Runnable task) {
-    try {
-      task.run();
-    } catch (RuntimeException broken) {
-      var thread = Thread.currentThread();
-      thread.getUncaughtExceptionHandler().uncaughtException(thread, broken);
-    }
+    var timer = owner.after(delay, task::run);
+    return timer::cancel;
   }
 
   @Override
   public Pending ask(ProbeHandler handler, Consumer<ProbeResult> onResult) {
-    var asker = ASKERS.start(() -> {
+    var asker = Threads.start("probe", () -> {
       try {
         var answer = answer(handler);
         post(() -> onResult.accept(answer));
@@ -79,6 +60,6 @@ final class ThreadProbeLoop implements ProbeLoop {
   /** Does not wait for running probes, whose results are ignored. */
   @Override
   public void close() {
-    owner.shutdownNow();
+    owner.cancel();
   }
 }

@@ -1,7 +1,7 @@
 /**
  * Startup, liveness and readiness probes of containers.
  *
- * <p>Enter at {@link dev.keelson.agent.pod.probe.Prober}: one for the node. It owns the state of all probes, a thread
+ * <p>Enter at {@link dev.keelson.agent.pod.probe.Prober}: one for the node. It owns the state of all probes, a worker
  * that keeps the time, and a virtual thread for each running probe. It reports the results as {@link
  * dev.keelson.agent.pod.Signal}s.
  *

@@ -1,8 +1,10 @@
 package dev.keelson.agent.pod.staticpod;
 
-import dev.keelson.agent.node.readiness.Worker;
 import dev.keelson.agent.pod.lifecycle.Report;
 import dev.keelson.base.time.Backoff;
+import dev.keelson.base.worker.Next;
+import dev.keelson.base.worker.Worker;
+import dev.keelson.base.worker.Workers;
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.Deletion;
 import dev.keelson.orchestrator.client.ObjectKey;
@@ -25,7 +27,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Keeps a copy of each static pod in the API, so that users and controllers can see it. The copies have no effect on
- * what runs: deleted ones are created again. One thread writes; other threads report what has changed.
+ * what runs: deleted ones are created again. The worker "mirror-pods" writes them; other threads report changes.
  */
 public final class MirrorPods implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(MirrorPods.class);
@@ -41,7 +43,7 @@ public final class MirrorPods implements AutoCloseable {
   private final Map<ObjectKey, Pod> pods = new ConcurrentHashMap<>();
   private final Map<ObjectKey, Report> newest = new ConcurrentHashMap<>();
   private final Map<ObjectKey, Pod> mirrors = new ConcurrentHashMap<>();
-  private final Thread thread = Worker.thread("mirror-pods", this::work);
+  private final Worker worker = Workers.SYSTEM.named("mirror-pods").build(this::work);
 
   private MirrorPods(ApiClient client, Supplier<Optional<Node>> node, BiConsumer<ObjectKey, Report> reports,
       InstantSource clock) {
@@ -52,7 +54,7 @@ public final class MirrorPods implements AutoCloseable {
   }
 
   /**
-   * Starts the thread that maintains the mirror pods.
+   * Starts the worker that maintains the mirror pods.
    *
    * @param node as the API has it, which owns the mirrors; empty while that is not known
    * @param reports write statuses of pods
@@ -60,7 +62,7 @@ public final class MirrorPods implements AutoCloseable {
   public static MirrorPods start(ApiClient client, Supplier<Optional<Node>> node,
       BiConsumer<ObjectKey, Report> reports, InstantSource clock) {
     var mirrors = new MirrorPods(client, node, reports, clock);
-    mirrors.thread.start();
+    mirrors.worker.start();
     return mirrors;
   }
 
@@ -98,14 +100,10 @@ public final class MirrorPods implements AutoCloseable {
     });
   }
 
-  private void work() {
-    try {
-      for (var key = due.take(); key.isPresent(); key = due.take()) {
-        look(key.get());
-      }
-    } catch (InterruptedException ending) {
-      Thread.currentThread().interrupt();
-    }
+  private Next work() throws InterruptedException {
+    var key = due.take();
+    key.ifPresent(this::look);
+    return key.isPresent() ? Next.now() : Next.done();
   }
 
   private void look(ObjectKey key) {
@@ -185,6 +183,6 @@ public final class MirrorPods implements AutoCloseable {
   @Override
   public void close() {
     due.close();
-    thread.interrupt();
+    worker.cancel();
   }
 }

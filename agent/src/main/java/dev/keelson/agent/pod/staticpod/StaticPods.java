@@ -1,7 +1,9 @@
 package dev.keelson.agent.pod.staticpod;
 
-import dev.keelson.agent.node.readiness.Worker;
 import dev.keelson.agent.pod.lifecycle.Report;
+import dev.keelson.base.worker.Next;
+import dev.keelson.base.worker.Worker;
+import dev.keelson.base.worker.Workers;
 import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.types.core.v1.Pod;
 import java.nio.file.Path;
@@ -12,17 +14,17 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Runs the pods of the manifests. When a file is deleted, its pod is stopped gracefully; when a file changes, the new
- * pod starts after the old one has ended. One thread owns everything except the set of uids.
+ * pod starts after the old one has ended. The worker "static-pods" owns all fields except the set of uids.
  */
 public final class StaticPods implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(StaticPods.class);
   /** What a look costs is a few system calls. */
   private static final Duration LOOK_PERIOD = Duration.ofSeconds(1);
 
@@ -35,13 +37,10 @@ public final class StaticPods implements AutoCloseable {
   /** The uids of running static pods, for recognising reports about them. */
   private final Set<String> uids = ConcurrentHashMap.newKeySet();
 
-  /** Pods of which nothing is left. Bounded by the number of those that run. */
-  private final BlockingQueue<ObjectKey> ended = new LinkedBlockingQueue<>();
-
-  /** Set before the thread starts, and not again. */
+  /** This is set before the worker starts, and not again. */
   private Runner runner = (_, _) -> { };
 
-  private final Thread thread = Worker.thread("static-pods", this::follow);
+  private final Worker worker = Workers.SYSTEM.named("static-pods").firstAfter(LOOK_PERIOD).build(this::follow);
 
   /** Runs pods. Receives static pods in the same way as pods from an informer. */
   @FunctionalInterface
@@ -70,26 +69,21 @@ public final class StaticPods implements AutoCloseable {
     this.runner = runner;
     manifests.ifPresent(files -> {
       look(files);
-      thread.start();
+      worker.start();
     });
   }
 
-  private void follow() {
-    try {
-      while (true) {
-        var gone = ended.poll(LOOK_PERIOD.toMillis(), TimeUnit.MILLISECONDS);
-        if (gone != null) {
-          forget(gone);
-        }
-        look(manifests.orElseThrow());
-      }
-    } catch (InterruptedException ending) {
-      Thread.currentThread().interrupt();
-    }
+  private Next follow() {
+    look(manifests.orElseThrow());
+    return Next.after(LOOK_PERIOD);
   }
 
   private void look(ManifestDirectory files) {
-    Worker.attempt("read the manifests of static pods", () -> settle(files.look()));
+    try {
+      settle(files.look());
+    } catch (RuntimeException failed) {
+      LOG.error("Failed to read the manifests of static pods", failed);
+    }
   }
 
   /** Starts and ends pods as far as possible now, so that {@code wanted} runs. */
@@ -122,6 +116,7 @@ public final class StaticPods implements AutoCloseable {
       uids.remove(pod.uid());
       runner.podChanged(Optional.of(pod), Optional.empty());
       mirrors.end(key);
+      worker.wake(); // A new version of the pod may be waiting.
     }
   }
 
@@ -138,13 +133,13 @@ public final class StaticPods implements AutoCloseable {
       }
       mirrors.reported(key, report);
       if (report.remove()) {
-        ended.add(key);
+        worker.post(() -> forget(key));
       }
     };
   }
 
   @Override
   public void close() {
-    thread.interrupt();
+    worker.cancel();
   }
 }

@@ -2,6 +2,7 @@ package dev.keelson.agent.runtime.archive;
 
 import dev.keelson.agent.linux.tool.Tools;
 import dev.keelson.agent.pod.ImageName;
+import dev.keelson.base.worker.Wait;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.ProcessBuilder.Redirect;
@@ -28,8 +29,7 @@ public final class CtrImageStore implements ImageStore {
 
   private static final Duration IMPORT_MAX = Duration.ofHours(1);
   /** containerd's CRI service learns of an imported image by an event, shortly afterwards. */
-  private static final Duration LOOKUP_PAUSE = Duration.ofMillis(20);
-  private static final int LOOKUPS_MAX = 1500;
+  private static final Wait LOOKUP = Wait.atMost(Duration.ofSeconds(30)).every(Duration.ofMillis(20));
 
   private final String runtimeName;
   private final Path socket;
@@ -126,11 +126,8 @@ public final class CtrImageStore implements ImageStore {
   }
 
   private void awaitVisible(String image) throws IOException, InterruptedException {
-    for (int lookup = 0; !present.test(image); lookup++) {
-      if (lookup == LOOKUPS_MAX) {
-        throw new IOException("containerd does not list " + image + " after the import; see containerd's log");
-      }
-      Thread.sleep(LOOKUP_PAUSE);
+    if (!LOOKUP.until(() -> present.test(image))) {
+      throw new IOException("containerd does not list " + image + " after the import; see containerd's log");
     }
   }
 

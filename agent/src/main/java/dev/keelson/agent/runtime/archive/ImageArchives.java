@@ -4,7 +4,10 @@ import static java.nio.file.StandardWatchEventKinds.ENTRY_CREATE;
 import static java.nio.file.StandardWatchEventKinds.ENTRY_DELETE;
 import static java.nio.file.StandardWatchEventKinds.ENTRY_MODIFY;
 
-import dev.keelson.agent.node.readiness.Worker;
+import dev.keelson.agent.node.readiness.WorkerDeath;
+import dev.keelson.base.worker.Next;
+import dev.keelson.base.worker.Worker;
+import dev.keelson.base.worker.Workers;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,7 +21,10 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Imports the image archives of a node at the start, and again whenever the kernel reports a change of them. */
+/**
+ * Imports the image archives of a node at the start, and again whenever the kernel reports a change of them. The worker
+ * "image archives" does so and owns the watch; the public methods are for any thread.
+ */
 public final class ImageArchives implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(ImageArchives.class);
 
@@ -28,7 +34,9 @@ public final class ImageArchives implements AutoCloseable {
   private final Path directory;
   private final ArchiveImports imports;
   private final CountDownLatch imported = new CountDownLatch(1);
-  private final Thread worker = Worker.thread("image archives", this::run);
+  private final Worker worker = Workers.SYSTEM.named("image archives").onFailure(WorkerDeath::rethrow)
+      .cleanUp(this::closeWatch).build(this::run);
+  private Optional<WatchService> watch = Optional.empty();
 
   private ImageArchives(Path directory, ArchiveImports imports) {
     this.directory = directory;
@@ -66,38 +74,47 @@ public final class ImageArchives implements AutoCloseable {
     return imports;
   }
 
-  private void run() {
+  private Next run() throws InterruptedException {
     try {
-      try (var watcher = directory.getFileSystem().newWatchService()) {
-        follow(watcher);
-      } catch (IOException failed) {
-        LOG.warn("Failed to watch {}; new archives are imported at the next start: {}", directory, failed.toString());
-        imports.scan();
-        imported.countDown();
+      if (watch.isEmpty()) {
+        watch = Optional.of(directory.getFileSystem().newWatchService());
       }
-    } catch (InterruptedException closed) {
-      Thread.currentThread().interrupt();
+      importAndAwaitChange(watch.orElseThrow());
+      return Next.now();
+    } catch (IOException failed) {
+      LOG.warn("Failed to watch {}; new archives are imported at the next start: {}", directory, failed.toString());
+      imports.scan();
+      imported.countDown();
+      return Next.done();
     }
   }
 
-  private void follow(WatchService watcher) throws IOException, InterruptedException {
-    while (true) {
-      // Each time, because the directory may have been removed or replaced.
-      if (!Files.isDirectory(directory)) {
-        Files.createDirectories(directory);
+  private void importAndAwaitChange(WatchService watcher) throws IOException, InterruptedException {
+    // It is registered each time, because the directory may have been removed or replaced.
+    if (!Files.isDirectory(directory)) {
+      Files.createDirectories(directory);
+    }
+    directory.register(watcher, ENTRY_CREATE, ENTRY_MODIFY, ENTRY_DELETE);
+    imports.scan();
+    imported.countDown();
+    for (var key = watcher.take(); key != null; key = watcher.poll(QUIET_MILLIS, TimeUnit.MILLISECONDS)) {
+      key.pollEvents();
+      key.reset();
+    }
+  }
+
+  private void closeWatch() {
+    try {
+      if (watch.isPresent()) {
+        watch.get().close();
       }
-      directory.register(watcher, ENTRY_CREATE, ENTRY_MODIFY, ENTRY_DELETE);
-      imports.scan();
-      imported.countDown();
-      for (var key = watcher.take(); key != null; key = watcher.poll(QUIET_MILLIS, TimeUnit.MILLISECONDS)) {
-        key.pollEvents();
-        key.reset();
-      }
+    } catch (IOException failed) {
+      LOG.debug("Failed to close the watch of {}: {}", directory, failed.toString());
     }
   }
 
   @Override
   public void close() {
-    Worker.stop(worker);
+    worker.close();
   }
 }

@@ -2,6 +2,7 @@ package dev.keelson.agent.runtime.container;
 
 import dev.keelson.agent.runtime.cri.CriFailure;
 import dev.keelson.base.time.Backoff;
+import dev.keelson.base.worker.Wait;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -37,15 +38,24 @@ final class Retries {
    * @throws CriFailure the last failure, after {@link #FAILING_MAX}; it has been logged as an error
    */
   void until(String what, Request request) throws CriFailure, InterruptedException {
-    Optional<Instant> failingSince = Optional.empty();
-    for (int failures = 1; ; failures++) {
+    var attempts = new Attempts();
+    Wait.forever().backingOff(BACKOFF).until(() -> attempts.succeeds(what, request));
+  }
+
+  /** Counts the failures of one request. */
+  private final class Attempts {
+    private int failures;
+    private Optional<Instant> failingSince = Optional.empty();
+
+    boolean succeeds(String what, Request request) throws CriFailure, InterruptedException {
       try {
         request.run();
-        return;
+        return true;
       } catch (CriFailure failed) {
         if (failed.isNotFound()) {
-          return;
+          return true;
         }
+        failures++;
         var now = clock.instant();
         failingSince = failed.isUnavailable() ? Optional.empty() : Optional.of(failingSince.orElse(now));
         if (failingSince.filter(since -> !now.isBefore(since.plus(FAILING_MAX))).isPresent()) {
@@ -53,7 +63,7 @@ final class Retries {
           throw failed;
         }
         LOG.info("Failed to {}; will retry: {}", what, failed.text());
-        Thread.sleep(BACKOFF.after(failures));
+        return false;
       }
     }
   }

@@ -2,9 +2,11 @@ package dev.keelson.agent.runtime.containerd;
 
 import dev.keelson.agent.linux.OomScore;
 import dev.keelson.agent.linux.systemd.Scopes;
-import dev.keelson.agent.node.readiness.Worker;
 import dev.keelson.base.TextFile;
 import dev.keelson.base.file.AtomicFile;
+import dev.keelson.base.worker.Next;
+import dev.keelson.base.worker.Worker;
+import dev.keelson.base.worker.Workers;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,6 +23,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Runs a containerd, and restarts it when it exits. It takes over one that an earlier agent has started, and restarts
  * that only to apply a change, because a containerd that starts on an overloaded machine can kill running pods.
+ * The worker "containerd" restarts the process and rotates its log; the closing thread reads {@code process} too.
  */
 public final class Containerd implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Containerd.class);
@@ -33,7 +36,8 @@ public final class Containerd implements AutoCloseable {
   private final ContainerdConfig config;
   private final NoProxy noProxy;
   private final ProcessLog log;
-  private final Thread keeper;
+  private final Worker worker = Workers.SYSTEM.named("containerd").firstAfter(LOG_PERIOD).retryAfter(LOG_PERIOD)
+      .onFailure(failed -> LOG.error("Failed to rotate the log of containerd", failed)).build(this::rotateLog);
   private volatile ProcessHandle process;
 
   private Containerd(ContainerdConfig config, NoProxy noProxy, ProcessLog log, ProcessHandle process) {
@@ -41,7 +45,6 @@ public final class Containerd implements AutoCloseable {
     this.noProxy = noProxy;
     this.log = log;
     this.process = process;
-    this.keeper = Worker.thread("containerd", this::keep);
   }
 
   /**
@@ -68,7 +71,8 @@ public final class Containerd implements AutoCloseable {
     running.ifPresent(found -> OomScore.protect(Path.of("/proc", Long.toString(found.pid())), "containerd"));
     var containerd = new Containerd(config, noProxy, new ProcessLog(log, LOG_BYTES_MAX),
         running.isPresent() ? running.get() : launch(config, noProxy, log));
-    containerd.keeper.start();
+    containerd.worker.start();
+    containerd.restartOnExit();
     return containerd;
   }
 
@@ -153,32 +157,16 @@ public final class Containerd implements AutoCloseable {
         .anyMatch(line -> (Long.parseUnsignedLong(line.substring(7).strip(), 16) >> CAP_SYS_RESOURCE & 1) == 1);
   }
 
-  private void keep() {
-    try {
-      while (true) {
-        if (hasEnded()) {
-          LOG.warn("containerd has exited; restarting it");
-          Thread.sleep(PAUSE);
-          Worker.attempt("restart containerd", this::relaunch);
-        } else {
-          Worker.attempt("rotate the log of containerd", log::rotate);
-        }
-      }
-    } catch (InterruptedException ending) {
-      Thread.currentThread().interrupt();
-    } catch (ExecutionException broken) {
-      throw new IllegalStateException("failed to wait for the containerd process", broken);
-    }
+  private Next rotateLog() {
+    log.rotate();
+    return Next.after(LOG_PERIOD);
   }
 
-  /** Waits until the process has exited, or its log is due for rotation. */
-  private boolean hasEnded() throws InterruptedException, ExecutionException {
-    try {
-      process.onExit().get(LOG_PERIOD.toSeconds(), TimeUnit.SECONDS);
-      return true;
-    } catch (TimeoutException running) {
-      return false;
-    }
+  private void restartOnExit() {
+    var _ = process.onExit().thenRun(() -> worker.post(() -> {
+      LOG.warn("containerd has exited; restarting it");
+      worker.after(PAUSE, this::relaunch);
+    }));
   }
 
   /** A shortage, of memory for example, may be over in a moment; the end of the process triggers the next attempt. */
@@ -187,13 +175,16 @@ public final class Containerd implements AutoCloseable {
       process = launch(config, noProxy, log.file());
     } catch (IOException failed) {
       LOG.error("{}", failed.getMessage());
+    } catch (RuntimeException broken) {
+      LOG.error("Failed to restart containerd", broken);
     }
+    restartOnExit();
   }
 
   /** Containers keep running. So does a containerd in a systemd scope, because it writes their logs. */
   @Override
   public void close() {
-    keeper.interrupt();
+    worker.cancel();
     if (!Scopes.areAvailable()) {
       stop(process);
     }

@@ -1,6 +1,8 @@
 package dev.keelson.agent.runtime.containerd;
 
-import dev.keelson.agent.node.readiness.Worker;
+import dev.keelson.base.worker.Next;
+import dev.keelson.base.worker.Worker;
+import dev.keelson.base.worker.Workers;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,6 +24,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Kills shims whose sandbox no longer exists. Containerd loses a shim when deleting its last task takes more than ten
  * seconds on a busy machine (containerd's issue 7496), or when it is stopped while it creates a sandbox.
+ * The worker "old shims" owns all fields; {@link #removed} is for any thread.
  */
 public final class OldShims implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(OldShims.class);
@@ -39,10 +42,14 @@ public final class OldShims implements AutoCloseable {
   private final Path socket;
   private final Sandboxes sandboxes;
   private final InstantSource clock;
-  private final Thread thread = Worker.thread("old shims", this::run);
+  private final Worker worker = Workers.SYSTEM.named("old shims").retryAfter(Duration.ZERO)
+      .onFailure(failed -> LOG.error("Failed to check for leftover shims", failed)).build(this::run);
 
   /** The ids of sandboxes that were removed since the last look. */
   private final BlockingQueue<String> removed = new ArrayBlockingQueue<>(REMOVED_MAX);
+
+  /** The removed sandboxes whose shims are being given time to exit. */
+  private final Set<String> exiting = new HashSet<>();
 
   /** The pids of those that were asked to end, with the ids of their sandboxes. */
   private Map<Long, String> asked = Map.of();
@@ -67,7 +74,7 @@ public final class OldShims implements AutoCloseable {
    */
   public static OldShims start(Path socket, Sandboxes sandboxes, InstantSource clock) {
     var shims = new OldShims(socket, sandboxes, clock);
-    shims.thread.start();
+    shims.worker.start();
     return shims;
   }
 
@@ -76,23 +83,21 @@ public final class OldShims implements AutoCloseable {
     boolean _ = removed.offer(id);
   }
 
-  private void run() {
-    try {
-      while (true) {
-        var first = asked.isEmpty() ? removed.poll(PERIOD.toSeconds(), TimeUnit.SECONDS) : null;
-        var gone = new HashSet<>(asked.values());
-        if (first != null) {
-          gone.add(first);
-        }
-        removed.drainTo(gone);
-        if (!gone.isEmpty()) {
-          Thread.sleep(ENDING);
-        }
-        Worker.attempt("check for leftover shims", () -> look(gone));
+  private Next run() throws InterruptedException {
+    if (exiting.isEmpty()) {
+      if (asked.isEmpty()) {
+        Optional.ofNullable(removed.poll(PERIOD.toSeconds(), TimeUnit.SECONDS)).ifPresent(exiting::add);
       }
-    } catch (InterruptedException ending) {
-      Thread.currentThread().interrupt();
+      exiting.addAll(asked.values());
+      removed.drainTo(exiting);
+      if (!exiting.isEmpty()) {
+        return Next.after(ENDING);
+      }
     }
+    var gone = Set.copyOf(exiting);
+    exiting.clear();
+    look(gone);
+    return Next.now();
   }
 
   /**
@@ -156,6 +161,6 @@ public final class OldShims implements AutoCloseable {
 
   @Override
   public void close() {
-    thread.interrupt();
+    worker.cancel();
   }
 }

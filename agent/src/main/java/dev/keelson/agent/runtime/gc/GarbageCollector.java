@@ -2,27 +2,26 @@ package dev.keelson.agent.runtime.gc;
 
 import dev.keelson.agent.cgroup.PodCgroups;
 import dev.keelson.agent.node.machine.Gauge;
-import dev.keelson.base.time.Backoff;
-import dev.keelson.orchestrator.client.queue.WorkQueue;
+import dev.keelson.base.worker.Next;
+import dev.keelson.base.worker.Worker;
+import dev.keelson.base.worker.Workers;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 
-/** Regularly removes what a node no longer needs. */
+/**
+ * Regularly removes what a node no longer needs. The worker "garbage collector" runs the tasks, each on its own timer;
+ * {@link #reclaim} is for any thread.
+ */
 public final class GarbageCollector implements AutoCloseable {
-  /** Chores that fail wait for their next turn, so this is never needed. */
-  private static final Backoff BACKOFF = new Backoff(Duration.ofSeconds(1), Duration.ofMinutes(1));
-
   private final GarbageCollection work;
-  private final WorkQueue<CleanupTask> due;
-  private final Thread worker;
+  private final Worker worker = Workers.SYSTEM.named("garbage collector").start(Next::idle);
 
-  private GarbageCollector(GarbageCollection work, InstantSource clock) {
+  private GarbageCollector(GarbageCollection work) {
     this.work = work;
-    this.due = new WorkQueue<>(clock, BACKOFF);
-    this.worker = Thread.ofVirtual().name("housekeeper").unstarted(this::run);
   }
 
   /**
@@ -34,25 +33,26 @@ public final class GarbageCollector implements AutoCloseable {
   public static GarbageCollector start(RuntimeContents runtimeContents, PodCgroups cgroups, Gauge gauge,
       Supplier<Set<String>> podUids, GarbageCollectionSettings settings, Optional<LogDisk> logDisk,
       InstantSource clock) {
-    var keeper = new GarbageCollector(
-        new GarbageCollection(runtimeContents, cgroups, gauge, podUids, settings, logDisk, clock), clock);
+    var collector = new GarbageCollector(
+        new GarbageCollection(runtimeContents, cgroups, gauge, podUids, settings, logDisk, clock));
+    // Two tasks run at once: the first learns which images are new, and the first pod may fill the disk.
+    var urgent = List.of(CleanupTask.IMAGES, CleanupTask.RESERVE);
+    urgent.forEach(task -> collector.schedule(task, Duration.ZERO));
     for (var task : CleanupTask.values()) {
-      keeper.due.addAfter(task, keeper.work.period(task));
+      if (!urgent.contains(task)) {
+        collector.schedule(task, collector.work.period(task));
+      }
     }
-    keeper.due.add(CleanupTask.IMAGES); // from now on it is known which are new
-    keeper.due.add(CleanupTask.RESERVE); // the first pod may fill the disk
-    keeper.worker.start();
-    return keeper;
+    return collector;
   }
 
   /** Only rotates the logs of running containers, for a node that does not know all of its pods. */
   public static GarbageCollector rotateLogs(RuntimeContents runtimeContents, PodCgroups cgroups, Gauge gauge,
       GarbageCollectionSettings settings, InstantSource clock) {
-    var keeper = new GarbageCollector(
-        new GarbageCollection(runtimeContents, cgroups, gauge, Set::of, settings, Optional.empty(), clock), clock);
-    keeper.due.add(CleanupTask.LOGS);
-    keeper.worker.start();
-    return keeper;
+    var collector = new GarbageCollector(
+        new GarbageCollection(runtimeContents, cgroups, gauge, Set::of, settings, Optional.empty(), clock));
+    collector.schedule(CleanupTask.LOGS, Duration.ZERO);
+    return collector;
   }
 
   /** Removes all terminated containers and unused images. Returns when it is done. */
@@ -60,21 +60,15 @@ public final class GarbageCollector implements AutoCloseable {
     work.reclaim();
   }
 
-  private void run() {
-    try {
-      for (var task = due.take(); task.isPresent(); task = due.take()) {
-        work.run(task.get());
-        due.done(task.get());
-        due.addAfter(task.get(), work.period(task.get()));
-      }
-    } catch (InterruptedException ending) {
-      Thread.currentThread().interrupt();
-    }
+  private void schedule(CleanupTask task, Duration delay) {
+    worker.after(delay, () -> {
+      work.run(task);
+      schedule(task, work.period(task));
+    });
   }
 
   @Override
   public void close() {
-    due.close();
-    worker.interrupt();
+    worker.cancel();
   }
 }

@@ -3,8 +3,11 @@ package dev.keelson.agent.pod.lifecycle;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.keelson.base.worker.SteppedWorkers;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.Semaphore;
@@ -16,6 +19,38 @@ final class LoopTest {
   private static final Duration PATIENCE = Duration.ofMinutes(1);
 
   private final Loop loop = new Loop(new Timers(Instant.EPOCH), () -> Instant.EPOCH, _ -> { });
+
+  @Test
+  void a_batch_survives_a_failed_task_and_is_flushed_once() {
+    var workers = new SteppedWorkers();
+    var timers = new Timers(workers.wallClock().instant());
+    var seen = new ArrayList<String>();
+    var stepped = new Loop(timers, workers.wallClock(), _ -> seen.add("fault"), workers);
+    stepped.begin(() -> seen.add("flush"));
+    stepped.post(() -> {
+      throw new IllegalStateException("broken");
+    });
+    stepped.post(() -> timers.after(Duration.ofMillis(300), () -> seen.add("timer")));
+    stepped.post(() -> seen.add("task"));
+    workers.advance(Duration.ofMillis(299));
+    assertEquals(List.of("task", "flush"), seen);
+    workers.advance(Duration.ofMillis(1));
+    assertEquals(List.of("task", "flush", "timer", "flush"), seen);
+  }
+
+  @Test
+  void an_error_stops_the_loop() {
+    var workers = new SteppedWorkers();
+    var seen = new ArrayList<String>();
+    var stepped = new Loop(new Timers(Instant.EPOCH), () -> Instant.EPOCH, _ -> seen.add("fault"), workers);
+    stepped.begin(() -> seen.add("flush"));
+    stepped.post(() -> {
+      throw new AssertionError("fatal");
+    });
+    stepped.post(() -> seen.add("task"));
+    workers.runDue();
+    assertEquals(List.of("fault"), seen);
+  }
 
   @Test
   void a_loop_with_a_backlog_shows_progress() throws Exception {
