@@ -30,7 +30,7 @@ import org.slf4j.LoggerFactory;
  *
  * @param running the node's pods that have not terminated, with their status
  */
-public record LocalNodeView(Gauge gauge, PodCgroups cgroups, DiskUsage disk, GarbageCollector housekeeper,
+public record LocalNodeView(Gauge gauge, PodCgroups cgroups, DiskUsage disk, GarbageCollector garbageCollector,
     Supplier<Collection<Pod>> running) implements NodeView {
   private static final Logger LOG = LoggerFactory.getLogger(LocalNodeView.class);
 
@@ -110,7 +110,7 @@ public record LocalNodeView(Gauge gauge, PodCgroups cgroups, DiskUsage disk, Gar
 
   @Override
   public void reclaimDisk() {
-    housekeeper.reclaim();
+    garbageCollector.reclaim();
   }
 
   @Override

@@ -80,7 +80,7 @@ final class HollowRuntime implements PodRuntime<HollowPod> {
       pod.node.markAddress(pod.address);
     }
     for (var container : pod.run().containers()) {
-      if (container.state() instanceof RunState.Live live) {
+      if (container.state() instanceof RunState.Running live) {
         pod.node.keepImage(container.spec().image());
         run(pod, container.spec(), pod.attempts.merge(container.name(), 1, Integer::sum),
             Duration.between(live.startedAt(), timers.now()));

@@ -1,15 +1,15 @@
 package dev.keelson.agent.pod;
 
-import dev.keelson.agent.pod.RunState.Crashed;
 import dev.keelson.agent.pod.RunState.CreateFailed;
 import dev.keelson.agent.pod.RunState.Creating;
-import dev.keelson.agent.pod.RunState.Done;
-import dev.keelson.agent.pod.RunState.FetchDelayed;
-import dev.keelson.agent.pod.RunState.FetchFailed;
-import dev.keelson.agent.pod.RunState.Fetching;
-import dev.keelson.agent.pod.RunState.Halting;
 import dev.keelson.agent.pod.RunState.Idle;
-import dev.keelson.agent.pod.RunState.Live;
+import dev.keelson.agent.pod.RunState.ImagePullBackOff;
+import dev.keelson.agent.pod.RunState.ImagePullFailed;
+import dev.keelson.agent.pod.RunState.PullingImage;
+import dev.keelson.agent.pod.RunState.RestartBackOff;
+import dev.keelson.agent.pod.RunState.Running;
+import dev.keelson.agent.pod.RunState.Terminated;
+import dev.keelson.agent.pod.RunState.Terminating;
 import dev.keelson.agent.pod.spec.ContainerRole;
 import dev.keelson.agent.pod.spec.ContainerSpec;
 import java.time.Instant;
@@ -42,7 +42,7 @@ public record ContainerRun(
   }
 
   /** It runs; without its ever having ended this is no restart. */
-  ContainerRun began(Live live, Instance made) {
+  ContainerRun began(Running live, Instance made) {
     int count = last.isPresent() ? restarts + 1 : restarts;
     return new ContainerRun(spec, live, count, Optional.of(made), last, beforeLast, crashes, RetryDelay.NONE);
   }
@@ -52,7 +52,7 @@ public record ContainerRun(
   }
 
   /** It was made and did not come to run: that counts as a start and an end. */
-  ContainerRun stillborn(Termination how, Optional<Instance> made) {
+  ContainerRun failedToStart(Termination how, Optional<Instance> made) {
     int count = last.isPresent() ? restarts + 1 : restarts;
     return new ContainerRun(spec, state, count, made.or(() -> instance), Optional.of(how), last, crashes, failures);
   }
@@ -76,28 +76,30 @@ public record ContainerRun(
 
   /** Whether something of it runs. */
   public boolean isAlive() {
-    return state instanceof Live || state instanceof Halting;
+    return state instanceof Running || state instanceof Terminating;
   }
 
   /** Whether it runs, and its startup probe has passed. */
   public boolean isStarted() {
     return switch (state) {
-      case Live live -> live.started();
-      case Halting halting -> halting.was().started();
-      case Idle _, Fetching _, FetchFailed _, FetchDelayed _, Creating _, CreateFailed _, Crashed _, Done _ -> false;
+      case Running live -> live.started();
+      case Terminating terminating -> terminating.was().started();
+      case Idle _, PullingImage _, ImagePullFailed _, ImagePullBackOff _, Creating _, CreateFailed _,
+          RestartBackOff _, Terminated _ -> false;
     };
   }
 
   public boolean isReady() {
     return switch (state) {
-      case Live live -> live.isReady();
-      case Halting halting -> halting.was().isReady();
-      case Idle _, Fetching _, FetchFailed _, FetchDelayed _, Creating _, CreateFailed _, Crashed _, Done _ -> false;
+      case Running live -> live.isReady();
+      case Terminating terminating -> terminating.was().isReady();
+      case Idle _, PullingImage _, ImagePullFailed _, ImagePullBackOff _, Creating _, CreateFailed _,
+          RestartBackOff _, Terminated _ -> false;
     };
   }
 
   boolean isDone() {
-    return state instanceof Done;
+    return state instanceof Terminated;
   }
 
   public boolean hasSucceeded() {
@@ -107,11 +109,11 @@ public record ContainerRun(
   /** When time alone takes it further. */
   Optional<Instant> wakeAt() {
     return switch (state) {
-      case FetchFailed failed -> Optional.of(failed.until());
-      case FetchDelayed delayed -> Optional.of(delayed.until());
+      case ImagePullFailed failed -> Optional.of(failed.until());
+      case ImagePullBackOff delayed -> Optional.of(delayed.until());
       case CreateFailed failed -> Optional.of(failed.until());
-      case Crashed crashed -> Optional.of(crashed.until());
-      case Idle _, Fetching _, Creating _, Live _, Halting _, Done _ -> Optional.empty();
+      case RestartBackOff backOff -> Optional.of(backOff.until());
+      case Idle _, PullingImage _, Creating _, Running _, Terminating _, Terminated _ -> Optional.empty();
     };
   }
 }

@@ -1,15 +1,15 @@
 package dev.keelson.agent.pod;
 
 import dev.keelson.agent.pod.Stage.Cause.Deleted;
-import dev.keelson.agent.pod.Stage.Cause.Verdict;
+import dev.keelson.agent.pod.Stage.Cause.FailedByNode;
 import dev.keelson.agent.pod.Stage.Ended;
-import dev.keelson.agent.pod.Stage.Initialising;
+import dev.keelson.agent.pod.Stage.Initialized;
+import dev.keelson.agent.pod.Stage.Initializing;
 import dev.keelson.agent.pod.Stage.Preparing;
-import dev.keelson.agent.pod.Stage.Renewing;
+import dev.keelson.agent.pod.Stage.RecreatingSandbox;
 import dev.keelson.agent.pod.Stage.Restarting;
 import dev.keelson.agent.pod.Stage.Stopping;
 import dev.keelson.agent.pod.Stage.Suspended;
-import dev.keelson.agent.pod.Stage.Working;
 import dev.keelson.agent.pod.spec.ContainerRole;
 import dev.keelson.agent.pod.spec.ContainerSpec;
 import dev.keelson.agent.pod.spec.RunSpec;
@@ -43,7 +43,7 @@ public final class PodMachine {
     return switch (step.run().stage()) {
       case Preparing _ -> with(step, new Action.CreateSandbox());
       case Ended _ when run.hasEnded() -> with(step, new Action.RemoveSandbox());
-      case Initialising _, Working _, Restarting _, Renewing _, Suspended _, Stopping _, Ended _ -> step;
+      case Initializing _, Initialized _, Restarting _, RecreatingSandbox _, Suspended _, Stopping _, Ended _ -> step;
     };
   }
 
@@ -57,15 +57,15 @@ public final class PodMachine {
       case Signal.SpecChanged(var spec) -> SpecUpdate.take(mutableRun, spec);
       case Signal.SandboxCreated(var addresses) -> sandboxed(mutableRun, addresses);
       case Signal.ContainersFound(var names) -> Progress.containersFound(mutableRun, names);
-      case Signal.PullStarted began -> Starting.fetchBegan(mutableRun, began);
-      case Signal.ImagePulled fetched -> Starting.fetched(mutableRun, fetched);
-      case Signal.PullFailed refused -> Starting.fetchRefused(mutableRun, refused);
+      case Signal.PullStarted began -> Starting.pullStarted(mutableRun, began);
+      case Signal.ImagePulled imagePulled -> Starting.imagePulled(mutableRun, imagePulled);
+      case Signal.PullFailed refused -> Starting.pullFailed(mutableRun, refused);
       case Signal.Started began -> {
         Starting.began(mutableRun, began);
         SpecUpdate.catchUp(mutableRun, began.container());
       }
       case Signal.StartFailed refused -> {
-        Starting.beginRefused(mutableRun, refused);
+        Starting.startFailed(mutableRun, refused);
         SpecUpdate.catchUp(mutableRun, refused.container());
       }
       case Signal.PostStartBegan(var container) -> Starting.hookBegan(mutableRun, container);
@@ -75,13 +75,13 @@ public final class PodMachine {
       }
       case Signal.ImageFound found -> SpecUpdate.imageFound(mutableRun, found);
       case Signal.ResizeNeedsRestart(var container) -> SpecUpdate.restartForResize(mutableRun, container);
-      case Signal.Exited exited -> Ending.exited(mutableRun, exited);
+      case Signal.Exited exited -> PodTermination.exited(mutableRun, exited);
       case Signal.Probed probed -> Starting.probed(mutableRun, probed);
       case Signal.StartupProbePassed(var container) -> Starting.started(mutableRun, container);
-      case Signal.ProbeFailed failing -> Ending.failing(mutableRun, failing);
-      case Signal.SandboxLost _ -> Renewal.begin(mutableRun);
-      case Signal.SandboxRemoved _ -> Ending.cleared(mutableRun);
-      case Signal.PodRejected refused -> Ending.refused(mutableRun, refused);
+      case Signal.ProbeFailed probeFailed -> PodTermination.probeFailed(mutableRun, probeFailed);
+      case Signal.SandboxLost _ -> SandboxRecreation.begin(mutableRun);
+      case Signal.SandboxRemoved _ -> PodTermination.cleared(mutableRun);
+      case Signal.PodRejected refused -> PodTermination.refused(mutableRun, refused);
       case Signal.NodeShutdown(var graceMax) -> Suspension.begin(mutableRun, graceMax);
       case Signal.Tick _ -> { }
     }
@@ -111,23 +111,23 @@ public final class PodMachine {
   private static void sandboxed(MutableRun mutableRun, List<String> addresses) {
     if (mutableRun.stage instanceof Preparing) {
       mutableRun.addresses = addresses;
-      mutableRun.stage = new Initialising();
+      mutableRun.stage = new Initializing();
     }
   }
 
-  /** Only a signal leads to Renewing or Restarting, so the loop terminates. */
+  /** Only a signal leads to RecreatingSandbox or Restarting, so the loop terminates. */
   private static Step settle(MutableRun mutableRun) {
     Stage before;
     do {
       before = mutableRun.stage;
       expire(mutableRun);
       switch (mutableRun.stage) {
-        case Initialising _ -> Progress.initialise(mutableRun);
-        case Working _ -> Progress.work(mutableRun);
+        case Initializing _ -> Progress.initialize(mutableRun);
+        case Initialized _ -> Progress.startContainers(mutableRun);
         case Restarting restarting -> RestartAll.go(mutableRun, restarting);
-        case Renewing renewing -> Renewal.go(mutableRun, renewing);
+        case RecreatingSandbox recreating -> SandboxRecreation.go(mutableRun, recreating);
         case Suspended suspended -> Suspension.go(mutableRun, suspended);
-        case Stopping stopping -> Ending.stop(mutableRun, stopping);
+        case Stopping stopping -> PodTermination.stop(mutableRun, stopping);
         case Preparing _, Ended _ -> { }
       }
     } while (!mutableRun.stage.equals(before));
@@ -135,12 +135,13 @@ public final class PodMachine {
   }
 
   private static void expire(MutableRun mutableRun) {
-    var life = mutableRun.spec.lifeMax();
+    var life = mutableRun.spec.activeDeadline();
     boolean young = life.isEmpty() || mutableRun.now.isBefore(mutableRun.startTime.plus(life.get()));
     if (young || mutableRun.stage instanceof Stopping || mutableRun.stage instanceof Ended) {
       return;
     }
-    mutableRun.stage = new Stopping(Verdict.DEADLINE, mutableRun.now.plus(mutableRun.spec.grace()));
-    mutableRun.actions.add(new Action.RecordEvent(false, Verdict.DEADLINE.reason(), Verdict.DEADLINE.message(), ""));
+    mutableRun.stage = new Stopping(FailedByNode.DEADLINE, mutableRun.now.plus(mutableRun.spec.grace()));
+    mutableRun.actions.add(new Action.RecordEvent(false, FailedByNode.DEADLINE.reason(),
+        FailedByNode.DEADLINE.message(), ""));
   }
 }

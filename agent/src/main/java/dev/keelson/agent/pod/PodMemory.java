@@ -1,15 +1,15 @@
 package dev.keelson.agent.pod;
 
-import dev.keelson.agent.pod.RunState.Done;
 import dev.keelson.agent.pod.RunState.Idle;
-import dev.keelson.agent.pod.RunState.Live;
-import dev.keelson.agent.pod.Stage.Cause.Through;
-import dev.keelson.agent.pod.Stage.Cause.Verdict;
+import dev.keelson.agent.pod.RunState.Running;
+import dev.keelson.agent.pod.RunState.Terminated;
+import dev.keelson.agent.pod.Stage.Cause.FailedByNode;
+import dev.keelson.agent.pod.Stage.Cause.Finished;
 import dev.keelson.agent.pod.Stage.Ended;
-import dev.keelson.agent.pod.Stage.Initialising;
+import dev.keelson.agent.pod.Stage.Initialized;
+import dev.keelson.agent.pod.Stage.Initializing;
 import dev.keelson.agent.pod.Stage.Preparing;
 import dev.keelson.agent.pod.Stage.Restarting;
-import dev.keelson.agent.pod.Stage.Working;
 import dev.keelson.agent.pod.spec.ContainerRole;
 import dev.keelson.agent.pod.spec.ContainerSpec;
 import dev.keelson.agent.pod.spec.RunSpec;
@@ -51,7 +51,7 @@ public final class PodMemory {
     var addresses = status.podIPs().stream().map(PodIP::ip).toList();
     var stage = stage(addresses, containers);
     if (stage instanceof Preparing) {
-      containers.replaceAll(each -> Renewal.anew(each, false, spec.restartPolicy()));
+      containers.replaceAll(each -> SandboxRecreation.anew(each, false, spec.restartPolicy()));
     }
     return new PodRun(spec, stage, containers, status.startTime().orElseThrow(), addresses);
   }
@@ -60,7 +60,7 @@ public final class PodMemory {
     var phase = status.phase();
     if (phase == PodPhase.FAILED || phase == PodPhase.SUCCEEDED) {
       var reason = status.reason();
-      return new Ended(reason.isEmpty() ? new Through() : new Verdict(reason, status.message()));
+      return new Ended(reason.isEmpty() ? new Finished() : new FailedByNode(reason, status.message()));
     }
     if (addresses.isEmpty()) {
       return new Preparing();
@@ -70,7 +70,7 @@ public final class PodMemory {
     }
     boolean worked = containers.stream().anyMatch(
         each -> each.is(ContainerRole.MAIN) && (each.isAlive() || each.last().isPresent()) && !awaitsRestart(each));
-    return worked ? new Working() : new Initialising();
+    return worked ? new Initialized() : new Initializing();
   }
 
   /** Its earlier run does not show that the init containers have completed, because they run again. */
@@ -104,11 +104,11 @@ public final class PodMemory {
       // A container that had not started yet was not ready either; without a probe, nothing would set it to ready
       // later.
       boolean ready = reported.ready() || !asked.definition().hasReadinessProbe();
-      return new Live(running.startedAt().orElse(Instant.EPOCH), reported.started().orElse(true), ready);
+      return new Running(running.startedAt().orElse(Instant.EPOCH), reported.started().orElse(true), ready);
     }
     boolean stays = ended.isPresent()
         && !asked.startsAgain(ended.get().exitCode(), spec.restartPolicy());
-    return stays ? new Done() : new Idle();
+    return stays ? new Terminated() : new Idle();
   }
 
   private static Optional<Termination> terminated(ContainerState state) {

@@ -1,15 +1,15 @@
 package dev.keelson.agent.pod;
 
 import dev.keelson.agent.pod.Stage.Cause;
-import dev.keelson.agent.pod.Stage.Cause.Verdict;
+import dev.keelson.agent.pod.Stage.Cause.FailedByNode;
 import dev.keelson.agent.pod.Stage.Ended;
-import dev.keelson.agent.pod.Stage.Initialising;
+import dev.keelson.agent.pod.Stage.Initialized;
+import dev.keelson.agent.pod.Stage.Initializing;
 import dev.keelson.agent.pod.Stage.Preparing;
-import dev.keelson.agent.pod.Stage.Renewing;
+import dev.keelson.agent.pod.Stage.RecreatingSandbox;
 import dev.keelson.agent.pod.Stage.Restarting;
 import dev.keelson.agent.pod.Stage.Stopping;
 import dev.keelson.agent.pod.Stage.Suspended;
-import dev.keelson.agent.pod.Stage.Working;
 import dev.keelson.agent.pod.spec.ContainerRole;
 import dev.keelson.agent.pod.spec.RunSpec;
 import dev.keelson.orchestrator.types.core.v1.PodPhase;
@@ -45,7 +45,7 @@ public record PodRun(
 
   /** Whether a container runs, or is being started. */
   public boolean hasProcesses() {
-    return containers.stream().anyMatch(Ending::isBusy);
+    return containers.stream().anyMatch(PodTermination::isBusy);
   }
 
   /** Whether a shutdown or a deletion has stopped all its processes. This agent starts none for it any more. */
@@ -71,20 +71,20 @@ public record PodRun(
   /** When time alone takes the pod further; empty when only a signal can. */
   public Optional<Instant> wakeAt() {
     return switch (stage) {
-      case Preparing _, Initialising _, Working _ -> Stream.concat(
+      case Preparing _, Initializing _, Initialized _ -> Stream.concat(
           deadline().stream(), containers.stream().flatMap(each -> each.wakeAt().stream())).min(Instant::compareTo);
       case Restarting(var until) -> isKilling() ? deadline()
           : Stream.concat(deadline().stream(), Stream.of(until)).min(Instant::compareTo);
-      case Renewing _, Suspended _, Stopping _, Ended _ -> Optional.empty();
+      case RecreatingSandbox _, Suspended _, Stopping _, Ended _ -> Optional.empty();
     };
   }
 
   private boolean isKilling() {
-    return Stream.concat(inits(), mains()).anyMatch(Ending::isBusy);
+    return Stream.concat(inits(), mains()).anyMatch(PodTermination::isBusy);
   }
 
   Optional<Instant> deadline() {
-    return spec.lifeMax().map(startTime::plus);
+    return spec.activeDeadline().map(startTime::plus);
   }
 
   public Stream<ContainerRun> mains() {
@@ -106,9 +106,9 @@ public record PodRun(
   public Optional<Instant> killAt() {
     return switch (stage) {
       case Stopping(_, var killAt) -> Optional.of(killAt);
-      case Renewing(var killAt) -> Optional.of(killAt);
+      case RecreatingSandbox(var killAt) -> Optional.of(killAt);
       case Suspended(var killAt, _) -> Optional.of(killAt);
-      case Preparing _, Initialising _, Working _, Restarting _, Ended _ -> Optional.empty();
+      case Preparing _, Initializing _, Initialized _, Restarting _, Ended _ -> Optional.empty();
     };
   }
 
@@ -117,26 +117,27 @@ public record PodRun(
     return switch (stage) {
       case Stopping(var cause, _) -> Optional.of(cause);
       case Ended(var cause, _) -> Optional.of(cause);
-      case Preparing _, Initialising _, Working _, Restarting _, Renewing _, Suspended _ -> Optional.empty();
+      case Preparing _, Initializing _, Initialized _, Restarting _, RecreatingSandbox _, Suspended _ ->
+          Optional.empty();
     };
   }
 
   /** Whether the node put an end to it before anything of it ran. */
-  public boolean isStillborn() {
-    return stage instanceof Ended(Verdict _, _) && containers.stream().noneMatch(ContainerRun::hasRun);
+  public boolean wasRejected() {
+    return stage instanceof Ended(FailedByNode _, _) && containers.stream().noneMatch(ContainerRun::hasRun);
   }
 
   /** {@code status.phase}. It is final only when nothing runs (kubelet since 1.27). */
   public PodPhase phase() {
     if (stage instanceof Ended(var cause, _)) {
-      boolean through = !(cause instanceof Verdict) && mains().allMatch(ContainerRun::hasSucceeded)
+      boolean finished = !(cause instanceof FailedByNode) && mains().allMatch(ContainerRun::hasSucceeded)
           && !(spec.mayRestartAll() && hasOpenInitContainer());
-      return through ? PodPhase.SUCCEEDED : PodPhase.FAILED;
+      return finished ? PodPhase.SUCCEEDED : PodPhase.FAILED;
     }
-    if (stage instanceof Initialising && spec.mayRestartAll() && hasOpenInitContainer()) {
+    if (stage instanceof Initializing && spec.mayRestartAll() && hasOpenInitContainer()) {
       return PodPhase.PENDING;
     }
-    boolean begun = isInitialised() && mains().allMatch(each -> each.isAlive() || each.last().isPresent());
+    boolean begun = isInitialized() && mains().allMatch(each -> each.isAlive() || each.last().isPresent());
     return begun ? PodPhase.RUNNING : PodPhase.PENDING;
   }
 
@@ -145,7 +146,7 @@ public record PodRun(
   }
 
   /** Whether its main containers may run, or did: a sidecar that is started again takes nothing back. */
-  boolean isInitialised() {
+  boolean isInitialized() {
     return mains().anyMatch(ContainerRun::hasRun) || inits().allMatch(each -> each.is(ContainerRole.SIDECAR)
         ? each.isStarted() || each.last().isPresent()
         : each.hasSucceeded());

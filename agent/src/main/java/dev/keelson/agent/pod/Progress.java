@@ -1,19 +1,19 @@
 package dev.keelson.agent.pod;
 
-import dev.keelson.agent.pod.RunState.Crashed;
 import dev.keelson.agent.pod.RunState.CreateFailed;
 import dev.keelson.agent.pod.RunState.Creating;
-import dev.keelson.agent.pod.RunState.Done;
-import dev.keelson.agent.pod.RunState.FetchDelayed;
-import dev.keelson.agent.pod.RunState.FetchFailed;
-import dev.keelson.agent.pod.RunState.Fetching;
-import dev.keelson.agent.pod.RunState.Halting;
 import dev.keelson.agent.pod.RunState.Idle;
-import dev.keelson.agent.pod.RunState.Live;
-import dev.keelson.agent.pod.Stage.Cause.Through;
-import dev.keelson.agent.pod.Stage.Initialising;
+import dev.keelson.agent.pod.RunState.ImagePullBackOff;
+import dev.keelson.agent.pod.RunState.ImagePullFailed;
+import dev.keelson.agent.pod.RunState.PullingImage;
+import dev.keelson.agent.pod.RunState.RestartBackOff;
+import dev.keelson.agent.pod.RunState.Running;
+import dev.keelson.agent.pod.RunState.Terminated;
+import dev.keelson.agent.pod.RunState.Terminating;
+import dev.keelson.agent.pod.Stage.Cause.Finished;
+import dev.keelson.agent.pod.Stage.Initialized;
+import dev.keelson.agent.pod.Stage.Initializing;
 import dev.keelson.agent.pod.Stage.Stopping;
-import dev.keelson.agent.pod.Stage.Working;
 import dev.keelson.agent.pod.spec.ContainerRole;
 import java.time.Instant;
 import java.util.List;
@@ -23,52 +23,52 @@ import java.util.Set;
 final class Progress {
   private Progress() {}
 
-  static void initialise(MutableRun mutableRun) {
+  static void initialize(MutableRun mutableRun) {
     retry(mutableRun);
-    idle(mutableRun, ContainerRole.EPHEMERAL).forEach(run -> Starting.fetch(mutableRun, run));
+    idle(mutableRun, ContainerRole.EPHEMERAL).forEach(run -> Starting.pullImage(mutableRun, run));
     for (var run : List.copyOf(mutableRun.containers)) {
-      if (run.is(ContainerRole.MAIN) || run.is(ContainerRole.EPHEMERAL) || isOutOfTheWay(run)) {
+      if (run.is(ContainerRole.MAIN) || run.is(ContainerRole.EPHEMERAL) || hasCompletedInit(run)) {
         continue;
       }
       if (run.isDone()) {
-        through(mutableRun);
+        finish(mutableRun);
       } else if (run.state() instanceof Idle) {
-        Starting.fetch(mutableRun, run);
+        Starting.pullImage(mutableRun, run);
       }
       return;
     }
-    mutableRun.stage = new Working();
+    mutableRun.stage = new Initialized();
   }
 
-  private static boolean isOutOfTheWay(ContainerRun run) {
+  private static boolean hasCompletedInit(ContainerRun run) {
     return run.is(ContainerRole.SIDECAR) ? run.isStarted() : run.hasSucceeded();
   }
 
   static void containersFound(MutableRun mutableRun, Set<String> names) {
-    if (mutableRun.stage instanceof Initialising) {
-      mutableRun.stage = new Initialising(names);
+    if (mutableRun.stage instanceof Initializing) {
+      mutableRun.stage = new Initializing(names);
     }
   }
 
   /** A running main container proves that the init containers have completed. They must not run again beside it. */
   static boolean hasCompletedEarlier(MutableRun mutableRun, ContainerRun run) {
-    return run.is(ContainerRole.INIT) && mutableRun.stage instanceof Initialising(var found)
+    return run.is(ContainerRole.INIT) && mutableRun.stage instanceof Initializing(var found)
         && !found.contains(run.name())
         && mutableRun.containers.stream().anyMatch(each -> each.is(ContainerRole.MAIN) && found.contains(each.name()));
   }
 
-  static void work(MutableRun mutableRun) {
+  static void startContainers(MutableRun mutableRun) {
     retry(mutableRun);
-    idle(mutableRun, ContainerRole.EPHEMERAL).forEach(run -> Starting.fetch(mutableRun, run));
-    idle(mutableRun, ContainerRole.SIDECAR).forEach(run -> Starting.fetch(mutableRun, run));
+    idle(mutableRun, ContainerRole.EPHEMERAL).forEach(run -> Starting.pullImage(mutableRun, run));
+    idle(mutableRun, ContainerRole.SIDECAR).forEach(run -> Starting.pullImage(mutableRun, run));
     for (var run : idle(mutableRun, ContainerRole.MAIN)) {
       if (isHeldUp(mutableRun, run)) {
         break;
       }
-      Starting.fetch(mutableRun, run);
+      Starting.pullImage(mutableRun, run);
     }
     if (mutableRun.containers.stream().filter(run -> run.is(ContainerRole.MAIN)).allMatch(ContainerRun::isDone)) {
-      through(mutableRun);
+      finish(mutableRun);
     }
   }
 
@@ -80,11 +80,11 @@ final class Progress {
   private static boolean isHeldUp(MutableRun mutableRun, ContainerRun run) {
     return mutableRun.containers.stream().takeWhile(each -> !each.name().equals(run.name()))
         .anyMatch(each -> each.is(ContainerRole.MAIN) && each.spec().definition().lifecycle().hasPostStart()
-            && (each.state() instanceof Fetching || each.state() instanceof Creating));
+            && (each.state() instanceof PullingImage || each.state() instanceof Creating));
   }
 
-  private static void through(MutableRun mutableRun) {
-    mutableRun.stage = new Stopping(new Through(), mutableRun.now.plus(mutableRun.spec.grace()));
+  private static void finish(MutableRun mutableRun) {
+    mutableRun.stage = new Stopping(new Finished(), mutableRun.now.plus(mutableRun.spec.grace()));
   }
 
   private static void retry(MutableRun mutableRun) {
@@ -102,16 +102,18 @@ final class Progress {
 
   private static void retry(MutableRun mutableRun, ContainerRun run) {
     switch (run.state()) {
-      case FetchFailed failed when failed.reason().equals(Starting.PULL_FAILED) -> {
+      case ImagePullFailed failed when failed.reason().equals(Starting.PULL_FAILED) -> {
         mutableRun.event(run, "BackOff", "Back-off pulling image \"" + failed.image() + "\"");
         mutableRun.warn(run, "Failed", "Error: ImagePullBackOff");
         mutableRun.put(run.in(
-            new FetchDelayed(failed.image(), failed.message(), mutableRun.now.plus(run.failures().delay()))));
+            new ImagePullBackOff(failed.image(), failed.message(), mutableRun.now.plus(run.failures().delay()))));
       }
-      case CreateFailed failed when Starting.wasMade(failed.reason()) -> Ending.pause(mutableRun, run, mutableRun.now);
-      case FetchFailed _, FetchDelayed _, CreateFailed _ -> Starting.fetch(mutableRun, run);
-      case Crashed _ -> Starting.fetch(mutableRun, run.delayed(run.crashes().next(mutableRun.now), run.failures()));
-      case Idle _, Fetching _, Creating _, Live _, Halting _, Done _ -> { }
+      case CreateFailed failed when Starting.wasMade(failed.reason()) ->
+          PodTermination.backOff(mutableRun, run, mutableRun.now);
+      case ImagePullFailed _, ImagePullBackOff _, CreateFailed _ -> Starting.pullImage(mutableRun, run);
+      case RestartBackOff _ ->
+          Starting.pullImage(mutableRun, run.delayed(run.crashes().next(mutableRun.now), run.failures()));
+      case Idle _, PullingImage _, Creating _, Running _, Terminating _, Terminated _ -> { }
     }
   }
 }

@@ -9,13 +9,13 @@ public sealed interface RunState {
   record Idle() implements RunState {}
 
   /** The runtime was asked for the image. */
-  record Fetching() implements RunState {}
+  record PullingImage() implements RunState {}
 
   /** The image could not be had; this is shown until {@code until}. */
-  record FetchFailed(String image, String reason, String message, Instant until) implements RunState {}
+  record ImagePullFailed(String image, String reason, String message, Instant until) implements RunState {}
 
   /** The image is asked for again at {@code until}. */
-  record FetchDelayed(String image, String message, Instant until) implements RunState {}
+  record ImagePullBackOff(String image, String message, Instant until) implements RunState {}
 
   /**
    * The runtime was asked to start it.
@@ -33,25 +33,25 @@ public sealed interface RunState {
    * @param started whether its startup probe has passed
    * @param ready what its readiness probe says, from when it has started
    */
-  record Live(Instant startedAt, boolean started, boolean ready) implements RunState {
+  record Running(Instant startedAt, boolean started, boolean ready) implements RunState {
     boolean isReady() {
       return started && ready;
     }
   }
 
   /** It runs and has been asked to stop; it will be killed at {@code killAt}. */
-  record Halting(Live was, Instant killAt, Afterwards afterwards) implements RunState {}
+  record Terminating(Running was, Instant killAt, AfterExit afterExit) implements RunState {}
 
   /** It ended, and is started again at {@code until}. */
-  record Crashed(Instant until) implements RunState {}
+  record RestartBackOff(Instant until) implements RunState {}
 
   /** It ended, and is not started again. */
-  record Done() implements RunState {}
+  record Terminated() implements RunState {}
 
   /** What happens to a container after it was stopped. */
-  enum Afterwards {
+  enum AfterExit {
     /** It stays ended. */
-    REST,
+    STAY_TERMINATED,
     /** It is started at once, as what it is asked to be now. */
     REPLACEMENT,
     /** It has failed: its rules and its restart policy decide. */

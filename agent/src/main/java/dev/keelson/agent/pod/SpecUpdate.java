@@ -1,26 +1,26 @@
 package dev.keelson.agent.pod;
 
-import dev.keelson.agent.pod.RunState.Afterwards;
-import dev.keelson.agent.pod.RunState.Crashed;
+import dev.keelson.agent.pod.RunState.AfterExit;
 import dev.keelson.agent.pod.RunState.CreateFailed;
 import dev.keelson.agent.pod.RunState.Creating;
-import dev.keelson.agent.pod.RunState.Done;
-import dev.keelson.agent.pod.RunState.FetchDelayed;
-import dev.keelson.agent.pod.RunState.FetchFailed;
-import dev.keelson.agent.pod.RunState.Fetching;
-import dev.keelson.agent.pod.RunState.Halting;
 import dev.keelson.agent.pod.RunState.Idle;
-import dev.keelson.agent.pod.RunState.Live;
+import dev.keelson.agent.pod.RunState.ImagePullBackOff;
+import dev.keelson.agent.pod.RunState.ImagePullFailed;
+import dev.keelson.agent.pod.RunState.PullingImage;
+import dev.keelson.agent.pod.RunState.RestartBackOff;
+import dev.keelson.agent.pod.RunState.Running;
+import dev.keelson.agent.pod.RunState.Terminated;
+import dev.keelson.agent.pod.RunState.Terminating;
 import dev.keelson.agent.pod.Stage.Cause.Deleted;
-import dev.keelson.agent.pod.Stage.Cause.Through;
+import dev.keelson.agent.pod.Stage.Cause.Finished;
 import dev.keelson.agent.pod.Stage.Ended;
-import dev.keelson.agent.pod.Stage.Initialising;
+import dev.keelson.agent.pod.Stage.Initialized;
+import dev.keelson.agent.pod.Stage.Initializing;
 import dev.keelson.agent.pod.Stage.Preparing;
-import dev.keelson.agent.pod.Stage.Renewing;
+import dev.keelson.agent.pod.Stage.RecreatingSandbox;
 import dev.keelson.agent.pod.Stage.Restarting;
 import dev.keelson.agent.pod.Stage.Stopping;
 import dev.keelson.agent.pod.Stage.Suspended;
-import dev.keelson.agent.pod.Stage.Working;
 import dev.keelson.agent.pod.spec.ContainerRole;
 import dev.keelson.agent.pod.spec.ContainerSpec;
 import dev.keelson.agent.pod.spec.RunSpec;
@@ -66,47 +66,47 @@ final class SpecUpdate {
   /** The pod may have got another image while no agent was there to see it. */
   static void imageFound(MutableRun mutableRun, Signal.ImageFound found) {
     mutableRun.container(found.container())
-        .filter(run -> run.state() instanceof Live && !run.spec().image().equals(found.image()))
+        .filter(run -> run.state() instanceof Running && !run.spec().image().equals(found.image()))
         .ifPresent(run -> mutableRun.put(otherImage(mutableRun, run)));
   }
 
   /** A container that runs is replaced, one that was delayed tries at once. */
   private static ContainerRun otherImage(MutableRun mutableRun, ContainerRun run) {
     return switch (run.state()) {
-      case Live live -> replace(mutableRun, run, live, "definition changed, will be restarted");
-      case FetchFailed _, FetchDelayed _, CreateFailed _, Crashed _ ->
+      case Running live -> replace(mutableRun, run, live, "definition changed, will be restarted");
+      case ImagePullFailed _, ImagePullBackOff _, CreateFailed _, RestartBackOff _ ->
           run.delayed(RetryDelay.NONE, RetryDelay.NONE).in(new Idle());
-      case Fetching _ -> {
+      case PullingImage _ -> {
         mutableRun.actions.add(new Action.PullImage(run.spec()));
         yield run;
       }
-      case Idle _, Creating _, Halting _, Done _ -> run;
+      case Idle _, Creating _, Terminating _, Terminated _ -> run;
     };
   }
 
   static void restartForResize(MutableRun mutableRun, String container) {
     mutableRun.container(container).ifPresent(run -> {
-      if (run.state() instanceof Live live) {
+      if (run.state() instanceof Running live) {
         mutableRun.put(replace(mutableRun, run, live, "resize requires restart"));
       }
     });
   }
 
-  private static ContainerRun replace(MutableRun mutableRun, ContainerRun run, Live live, String why) {
+  private static ContainerRun replace(MutableRun mutableRun, ContainerRun run, Running live, String why) {
     mutableRun.event(run, "Killing", "Container " + run.name() + " " + why);
     mutableRun.actions.add(new Action.StopContainer(run.spec(), mutableRun.spec.grace()));
-    return run.in(new Halting(live, mutableRun.now.plus(mutableRun.spec.grace()), Afterwards.REPLACEMENT));
+    return run.in(new Terminating(live, mutableRun.now.plus(mutableRun.spec.grace()), AfterExit.REPLACEMENT));
   }
 
   private static void delete(MutableRun mutableRun) {
     var killAt = mutableRun.now.plus(mutableRun.spec.grace());
     switch (mutableRun.stage) {
-      case Preparing _, Initialising _, Working _, Restarting _, Renewing _ ->
+      case Preparing _, Initializing _, Initialized _, Restarting _, RecreatingSandbox _ ->
           mutableRun.stage = new Stopping(new Deleted(), killAt);
       case Suspended(var due, _) -> mutableRun.stage = new Stopping(new Deleted(), due).atLatest(killAt, new Deleted());
       case Stopping stopping -> {
-        boolean through = stopping.cause() instanceof Through;
-        mutableRun.stage = stopping.atLatest(killAt, through ? new Deleted() : stopping.cause());
+        boolean finished = stopping.cause() instanceof Finished;
+        mutableRun.stage = stopping.atLatest(killAt, finished ? new Deleted() : stopping.cause());
       }
       case Ended _ -> { }
     }

@@ -3,7 +3,7 @@ package dev.keelson.agent.pod;
 import java.time.Instant;
 import java.util.Set;
 
-/** The phases of a pod on its node. Only Renewing and Restarting lead back to an earlier one. */
+/** The phases of a pod on its node. Only RecreatingSandbox and Restarting lead back to an earlier one. */
 public sealed interface Stage {
   /** Its sandbox is being made. */
   record Preparing() implements Stage {}
@@ -13,14 +13,14 @@ public sealed interface Stage {
    *
    * @param found see {@link Signal.ContainersFound}
    */
-  record Initialising(Set<String> found) implements Stage {
-    Initialising() {
+  record Initializing(Set<String> found) implements Stage {
+    Initializing() {
       this(Set.of());
     }
   }
 
   /** Its main containers run, are started, or started again. */
-  record Working() implements Stage {}
+  record Initialized() implements Stage {}
 
   /**
    * A rule restarts all its containers: they are killed, and start again with the first init container, but not before
@@ -31,7 +31,7 @@ public sealed interface Stage {
   /**
    * Its sandbox was lost: remaining containers are stopped, and killed at {@code killAt}; then everything starts again.
    */
-  record Renewing(Instant killAt) implements Stage {}
+  record RecreatingSandbox(Instant killAt) implements Stage {}
 
   /**
    * Its node is shutting down: containers are stopped, and killed at {@code killAt}. The next agent starts them again.
@@ -62,16 +62,16 @@ public sealed interface Stage {
   /** Why a pod ends. */
   sealed interface Cause {
     /** Its containers have finished. */
-    record Through() implements Cause {}
+    record Finished() implements Cause {}
 
     /** It is being deleted. */
     record Deleted() implements Cause {}
 
     /** The node has terminated it, for this reason. */
-    record Verdict(String reason, String message) implements Cause {
-      static final Verdict DEADLINE = new Verdict(
+    record FailedByNode(String reason, String message) implements Cause {
+      static final FailedByNode DEADLINE = new FailedByNode(
           "DeadlineExceeded", "Pod was active on the node longer than the specified deadline");
-      static final Verdict SHUTDOWN = new Verdict(
+      static final FailedByNode SHUTDOWN = new FailedByNode(
           "Terminated", "Pod was terminated in response to imminent node shutdown.");
     }
   }

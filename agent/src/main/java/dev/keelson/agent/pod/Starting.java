@@ -2,11 +2,11 @@ package dev.keelson.agent.pod;
 
 import dev.keelson.agent.pod.RunState.CreateFailed;
 import dev.keelson.agent.pod.RunState.Creating;
-import dev.keelson.agent.pod.RunState.Done;
-import dev.keelson.agent.pod.RunState.FetchFailed;
-import dev.keelson.agent.pod.RunState.Fetching;
-import dev.keelson.agent.pod.RunState.Halting;
-import dev.keelson.agent.pod.RunState.Live;
+import dev.keelson.agent.pod.RunState.ImagePullFailed;
+import dev.keelson.agent.pod.RunState.PullingImage;
+import dev.keelson.agent.pod.RunState.Running;
+import dev.keelson.agent.pod.RunState.Terminated;
+import dev.keelson.agent.pod.RunState.Terminating;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -30,19 +30,19 @@ final class Starting {
   private Starting() {}
 
   /** Begins to start a container that is not running. */
-  static void fetch(MutableRun mutableRun, ContainerRun run) {
-    mutableRun.put(run.in(new Fetching()));
+  static void pullImage(MutableRun mutableRun, ContainerRun run) {
+    mutableRun.put(run.in(new PullingImage()));
     mutableRun.actions.add(new Action.PullImage(run.spec()));
   }
 
-  static void fetchBegan(MutableRun mutableRun, Signal.PullStarted began) {
-    mutableRun.container(began.container()).filter(run -> run.state() instanceof Fetching)
+  static void pullStarted(MutableRun mutableRun, Signal.PullStarted began) {
+    mutableRun.container(began.container()).filter(run -> run.state() instanceof PullingImage)
         .ifPresent(run -> mutableRun.event(run, "Pulling", "Pulling image \"" + run.spec().image() + "\""));
   }
 
-  static void fetched(MutableRun mutableRun, Signal.ImagePulled fetched) {
-    mutableRun.container(fetched.container()).filter(run -> run.state() instanceof Fetching).ifPresent(run -> {
-      mutableRun.event(run, "Pulled", Signal.Pull.describe(run.spec().image(), fetched.pull()));
+  static void imagePulled(MutableRun mutableRun, Signal.ImagePulled imagePulled) {
+    mutableRun.container(imagePulled.container()).filter(run -> run.state() instanceof PullingImage).ifPresent(run -> {
+      mutableRun.event(run, "Pulled", Signal.Pull.describe(run.spec().image(), imagePulled.pull()));
       if (Progress.hasCompletedEarlier(mutableRun, run)) {
         markCompleted(mutableRun, run);
       } else {
@@ -56,12 +56,12 @@ final class Starting {
   /** The runtime no longer has the container, so its id and its real times are unknown. */
   private static void markCompleted(MutableRun mutableRun, ContainerRun run) {
     var now = mutableRun.now;
-    mutableRun.put(run.began(new Live(now, true, true), new Instance("", run.spec().image(), ""))
-        .ended(Termination.of(End.of(0), now, now, "")).in(new Done()));
+    mutableRun.put(run.began(new Running(now, true, true), new Instance("", run.spec().image(), ""))
+        .ended(Termination.of(End.of(0), now, now, "")).in(new Terminated()));
   }
 
-  static void fetchRefused(MutableRun mutableRun, Signal.PullFailed refused) {
-    mutableRun.container(refused.container()).filter(run -> run.state() instanceof Fetching).ifPresent(run -> {
+  static void pullFailed(MutableRun mutableRun, Signal.PullFailed refused) {
+    mutableRun.container(refused.container()).filter(run -> run.state() instanceof PullingImage).ifPresent(run -> {
       boolean pulled = refused.reason().equals(PULL_FAILED);
       var image = refused.volumeImage().orElse(run.spec().image());
       switch (refused.reason()) {
@@ -72,18 +72,18 @@ final class Starting {
       }
       mutableRun.warn(run, "Failed", "Error: " + refused.reason());
       var failing = pulled ? delayed(mutableRun, run) : run;
-      mutableRun.put(failing.in(new FetchFailed(
+      mutableRun.put(failing.in(new ImagePullFailed(
           image, refused.reason(), refused.message(), mutableRun.now.plus(pulled ? FAILURE_SHOWN : RETRY))));
     });
   }
 
-  static void beginRefused(MutableRun mutableRun, Signal.StartFailed refused) {
+  static void startFailed(MutableRun mutableRun, Signal.StartFailed refused) {
     mutableRun.container(refused.container()).filter(run -> run.state() instanceof Creating).ifPresent(run -> {
       if (refused.reason().equals(RUN_FAILED)) {
         mutableRun.event(run, "Created", "Created container: " + run.name());
-        var how = Termination.stillborn(refused.message(), mutableRun.now,
+        var how = Termination.failedToStart(refused.message(), mutableRun.now,
             refused.instance().map(Instance::id).orElse(""));
-        ends(mutableRun, run.stillborn(how, refused.instance()), RUN_FAILED, refused.message());
+        ends(mutableRun, run.failedToStart(how, refused.instance()), RUN_FAILED, refused.message());
       } else {
         mutableRun.put(run.in(new CreateFailed(refused.reason(), refused.message(), mutableRun.now.plus(RETRY))));
       }
@@ -102,7 +102,7 @@ final class Starting {
       mutableRun.warn(run, "FailedPostStartHook", "PostStartHook failed");
       mutableRun.event(run, "Killing", "FailedPostStartHook");
       var how = Termination.of(failed.end(), mutableRun.now, mutableRun.now, failed.instance().id());
-      ends(mutableRun, run.stillborn(how, Optional.of(failed.instance())), HOOK_FAILED, failed.message());
+      ends(mutableRun, run.failedToStart(how, Optional.of(failed.instance())), HOOK_FAILED, failed.message());
     });
   }
 
@@ -110,7 +110,7 @@ final class Starting {
   private static void ends(MutableRun mutableRun, ContainerRun ended, String reason, String message) {
     int exitCode = ended.last().orElseThrow().exitCode();
     switch (ended.spec().onExit(exitCode, mutableRun.spec.restartPolicy())) {
-      case NONE -> mutableRun.put(ended.in(new Done()));
+      case NONE -> mutableRun.put(ended.in(new Terminated()));
       case RESTART -> mutableRun.put(ended.in(new CreateFailed(reason, message, mutableRun.now.plus(FAILURE_SHOWN))));
       case RESTART_ALL_CONTAINERS -> RestartAll.begin(mutableRun, ended);
     }
@@ -131,7 +131,7 @@ final class Starting {
     mutableRun.container(began.container()).filter(run -> run.state() instanceof Creating).ifPresent(run -> {
       var ready = !run.spec().definition().hasReadinessProbe();
       var started = !run.spec().definition().hasStartupProbe();
-      mutableRun.put(run.began(new Live(recordStarted(mutableRun, run), started, ready), began.instance()));
+      mutableRun.put(run.began(new Running(recordStarted(mutableRun, run), started, ready), began.instance()));
     });
   }
 
@@ -147,8 +147,8 @@ final class Starting {
 
   static void started(MutableRun mutableRun, String container) {
     mutableRun.container(container).ifPresent(run -> {
-      if (run.state() instanceof Live live) {
-        mutableRun.put(run.in(new Live(live.startedAt(), true, live.ready())));
+      if (run.state() instanceof Running live) {
+        mutableRun.put(run.in(new Running(live.startedAt(), true, live.ready())));
       }
     });
   }
@@ -156,15 +156,15 @@ final class Starting {
   /** A container that is being stopped may become not ready, but not ready again. */
   static void probed(MutableRun mutableRun, Signal.Probed probed) {
     mutableRun.container(probed.container()).ifPresent(run -> {
-      if (run.state() instanceof Live live) {
+      if (run.state() instanceof Running live) {
         mutableRun.put(run.in(probed(live, probed.ready())));
-      } else if (run.state() instanceof Halting(var was, var killAt, var afterwards)) {
-        mutableRun.put(run.in(new Halting(probed(was, probed.ready()), killAt, afterwards)));
+      } else if (run.state() instanceof Terminating(var was, var killAt, var afterExit)) {
+        mutableRun.put(run.in(new Terminating(probed(was, probed.ready()), killAt, afterExit)));
       }
     });
   }
 
-  private static Live probed(Live live, boolean ready) {
-    return new Live(live.startedAt(), live.started(), ready);
+  private static Running probed(Running live, boolean ready) {
+    return new Running(live.startedAt(), live.started(), ready);
   }
 }

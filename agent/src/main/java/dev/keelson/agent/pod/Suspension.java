@@ -1,15 +1,15 @@
 package dev.keelson.agent.pod;
 
 import dev.keelson.agent.pod.RunState.Idle;
-import dev.keelson.agent.pod.Stage.Cause.Verdict;
+import dev.keelson.agent.pod.Stage.Cause.FailedByNode;
 import dev.keelson.agent.pod.Stage.Ended;
-import dev.keelson.agent.pod.Stage.Initialising;
+import dev.keelson.agent.pod.Stage.Initialized;
+import dev.keelson.agent.pod.Stage.Initializing;
 import dev.keelson.agent.pod.Stage.Preparing;
-import dev.keelson.agent.pod.Stage.Renewing;
+import dev.keelson.agent.pod.Stage.RecreatingSandbox;
 import dev.keelson.agent.pod.Stage.Restarting;
 import dev.keelson.agent.pod.Stage.Stopping;
 import dev.keelson.agent.pod.Stage.Suspended;
-import dev.keelson.agent.pod.Stage.Working;
 import dev.keelson.agent.pod.spec.ContainerRole;
 import dev.keelson.orchestrator.types.core.v1.RestartPolicy;
 import java.time.Duration;
@@ -24,15 +24,15 @@ final class Suspension {
   static void begin(MutableRun mutableRun, Duration graceMax) {
     var killAt = mutableRun.now.plus(Collections.min(List.of(mutableRun.spec.grace(), graceMax)));
     switch (mutableRun.stage) {
-      case Preparing _, Initialising _, Working _, Restarting _, Renewing _ -> {
+      case Preparing _, Initializing _, Initialized _, Restarting _, RecreatingSandbox _ -> {
         boolean fails = mutableRun.spec.runsOnce()
-            && mutableRun.containers.stream().anyMatch(run -> run.hasRun() || Ending.isBusy(run));
+            && mutableRun.containers.stream().anyMatch(run -> run.hasRun() || PodTermination.isBusy(run));
         var interrupted = mutableRun.containers.stream()
             .filter(run -> !run.isDone() && !run.is(ContainerRole.EPHEMERAL))
             .filter(run -> !run.is(ContainerRole.MAIN)
                 || run.spec().restartPolicy(mutableRun.spec.restartPolicy()) != RestartPolicy.NEVER)
             .map(ContainerRun::name).collect(Collectors.toSet());
-        mutableRun.stage = fails ? new Stopping(Verdict.SHUTDOWN, killAt) : new Suspended(killAt, interrupted);
+        mutableRun.stage = fails ? new Stopping(FailedByNode.SHUTDOWN, killAt) : new Suspended(killAt, interrupted);
       }
       case Stopping stopping -> mutableRun.stage = stopping.atLatest(killAt, stopping.cause());
       case Suspended _, Ended _ -> { }
@@ -41,7 +41,7 @@ final class Suspension {
 
   /** An interrupted container has not finished its work, even if it exits with code 0. */
   static void go(MutableRun mutableRun, Suspended suspended) {
-    if (Ending.quieten(mutableRun, suspended.killAt())) {
+    if (PodTermination.stopContainers(mutableRun, suspended.killAt())) {
       mutableRun.addresses = List.of();
     }
     mutableRun.containers.replaceAll(

@@ -32,7 +32,7 @@ public record Termination(
   }
 
   /** For a container that was created but could not be started, as containerd reports it. */
-  static Termination stillborn(String message, Instant now, String id) {
+  static Termination failedToStart(String message, Instant now, String id) {
     return new Termination(NEVER_STARTED, "StartError", message, now, now, id);
   }
 

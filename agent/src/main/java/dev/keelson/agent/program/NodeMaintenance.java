@@ -55,11 +55,11 @@ final class NodeMaintenance {
   void start(PodNode node, Path logs, EventRecorder events, Consumer<Set<Pressure>> pressed, Closer parts,
       AgentMetrics metrics) {
     var disks = new NodeDisks(pressed);
-    var housekeeper = parts.add(GarbageCollector.start(
+    var garbageCollector = parts.add(GarbageCollector.start(
         runtimeContents, podDependencies.cgroups(), gauge, this::podUids, collection(logs),
         disks.logs(logs, settings, events), ForwardClock.SYSTEM));
     var dependencies =
-        new LocalNodeView(gauge, podDependencies.cgroups(), disk(), housekeeper, this::running);
+        new LocalNodeView(gauge, podDependencies.cgroups(), disk(), garbageCollector, this::running);
     Consumer<String> reclaiming = resource -> events.record(NodeEvents.reference(settings.name()), EventType.WARNING,
         "EvictionThresholdMet", "Attempting to reclaim " + resource);
     var evictor = parts.add(Evictor.start(dependencies, settings.limits().eviction(), node::refuse, reclaiming,

@@ -51,11 +51,11 @@ final class ContainerActions {
       pod.takeFound(container.name());
     }
     runs(pod, new Running(container.spec(), id, before.attempt(id), new PreStopHook()), switch (container.state()) {
-      case RunState.Live live -> live.startedAt();
-      case RunState.Halting halting -> halting.was().startedAt();
-      case RunState.Idle _, RunState.Fetching _, RunState.FetchFailed _,
-          RunState.FetchDelayed _, RunState.Creating _, RunState.CreateFailed _,
-          RunState.Crashed _, RunState.Done _ -> signalSender.now();
+      case RunState.Running live -> live.startedAt();
+      case RunState.Terminating terminating -> terminating.was().startedAt();
+      case RunState.Idle _, RunState.PullingImage _, RunState.ImagePullFailed _,
+          RunState.ImagePullBackOff _, RunState.Creating _, RunState.CreateFailed _,
+          RunState.RestartBackOff _, RunState.Terminated _ -> signalSender.now();
     });
     reportImage(pod, container.name(), id);
   }

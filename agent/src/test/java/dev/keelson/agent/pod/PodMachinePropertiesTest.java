@@ -24,7 +24,7 @@ final class PodMachinePropertiesTest {
       List.of("CreateContainerConfigError", "CreateContainerError", "RunContainerError");
   private static final String RESTARTS_ALL = ", 'restartPolicyRules': [{'action': 'RestartAllContainers',"
       + " 'exitCodes': {'operator': 'In', 'values': [1, 2, 128]}}]";
-  private static final int RENEWING = 3;
+  private static final int RECREATING = 3;
   private static final int STEPS = 60;
   private static final int STEPS_TO_END_MAX = 20;
 
@@ -147,9 +147,9 @@ final class PodMachinePropertiesTest {
   }
 
   private static void check(PodRun before, PodRun after) {
-    boolean renewed = after.stage() instanceof Stage.Preparing && rank(before.stage()) <= RENEWING;
-    boolean restarted = after.spec().mayRestartAll() && rank(before.stage()) <= RENEWING
-        && !(before.stage() instanceof Stage.Renewing);
+    boolean renewed = after.stage() instanceof Stage.Preparing && rank(before.stage()) <= RECREATING;
+    boolean restarted = after.spec().mayRestartAll() && rank(before.stage()) <= RECREATING
+        && !(before.stage() instanceof Stage.RecreatingSandbox);
     assertTrue(renewed || restarted || rank(after.stage()) >= rank(before.stage()),
         () -> before + " -> " + after);
     if (before.hasEnded()) {
@@ -168,16 +168,16 @@ final class PodMachinePropertiesTest {
   /** For an answer, for time to pass, or for a container to end. */
   private static boolean isWaitingForSomething(PodRun run) {
     return run.stage() instanceof Stage.Preparing || run.wakeAt().isPresent() || run.containers().stream()
-        .anyMatch(each -> each.isAlive() || each.state() instanceof RunState.Fetching
+        .anyMatch(each -> each.isAlive() || each.state() instanceof RunState.PullingImage
             || each.state() instanceof RunState.Creating);
   }
 
   private static int rank(Stage stage) {
     return switch (stage) {
       case Stage.Preparing _ -> 0;
-      case Stage.Initialising _ -> 1;
-      case Stage.Working _ -> 2;
-      case Stage.Restarting _, Stage.Renewing _ -> RENEWING;
+      case Stage.Initializing _ -> 1;
+      case Stage.Initialized _ -> 2;
+      case Stage.Restarting _, Stage.RecreatingSandbox _ -> RECREATING;
       case Stage.Suspended _, Stage.Stopping _ -> 4;
       case Stage.Ended _ -> 5;
     };

@@ -29,7 +29,7 @@ final class KnownObjects {
   /** The least recently used first. */
   private final Map<Reference, Version> versions = new LinkedHashMap<>(16, 0.75f, true);
   private final Map<String, Set<Reference>> keptByPod = new HashMap<>();
-  private final Map<Reference, Integer> keepers = new HashMap<>();
+  private final Map<Reference, Integer> podCounts = new HashMap<>();
 
   synchronized Optional<List<ObjectNode>> get(Reference reference) {
     return Optional.ofNullable(versions.get(reference)).map(Version::objects);
@@ -37,8 +37,8 @@ final class KnownObjects {
 
   synchronized void put(Reference reference, List<ObjectNode> version) {
     versions.put(reference, new Version(version, version.stream().mapToLong(KnownObjects::bytes).sum()));
-    for (var known = versions.keySet().iterator(); versions.size() > keepers.size() + OTHERS_MAX; ) {
-      if (!keepers.containsKey(known.next())) {
+    for (var known = versions.keySet().iterator(); versions.size() > podCounts.size() + OTHERS_MAX; ) {
+      if (!podCounts.containsKey(known.next())) {
         known.remove();
       }
     }
@@ -56,12 +56,12 @@ final class KnownObjects {
   synchronized void keep(String podUid, Set<Reference> references) {
     release(podUid);
     keptByPod.put(podUid, references);
-    references.forEach(each -> keepers.merge(each, 1, Integer::sum));
+    references.forEach(each -> podCounts.merge(each, 1, Integer::sum));
   }
 
   synchronized void release(String podUid) {
     keptByPod.getOrDefault(podUid, Set.of())
-        .forEach(each -> keepers.computeIfPresent(each, (_, count) -> count == 1 ? null : count - 1));
+        .forEach(each -> podCounts.computeIfPresent(each, (_, count) -> count == 1 ? null : count - 1));
     keptByPod.remove(podUid);
   }
 }

@@ -32,9 +32,9 @@ record ProbeHandlers(Commands commands, InstantSource clock, Container container
   /** The User-Agent of kubelet; some servers accept its requests without authentication. */
   private static final String AGENT = "kube-probe/" + Release.LATEST;
 
-  private static final int WELL_FROM = 200;
+  private static final int SUCCESS_FROM = 200;
   private static final int REDIRECT_FROM = 300;
-  private static final int ILL_FROM = 400;
+  private static final int FAILURE_FROM = 400;
 
   /** Of a probe that has exactly one way to ask, as the API makes sure. */
   ProbeHandler of(Probe probe, Duration timeout) {
@@ -62,7 +62,7 @@ record ProbeHandlers(Commands commands, InstantSource clock, Container container
     var begun = clock.instant();
     try {
       var result = commands.run(containerId, command, timeout);
-      return result.exitCode() == 0 ? ProbeResult.WELL : ProbeResult.failed(result.output());
+      return result.exitCode() == 0 ? ProbeResult.SUCCESS : ProbeResult.failed(result.output());
     } catch (IOException failure) {
       boolean late = !clock.instant().isBefore(begun.plus(timeout));
       return late
@@ -76,11 +76,11 @@ record ProbeHandlers(Commands commands, InstantSource clock, Container container
     try {
       var reply = request.send(Deadline.in(timeout, clock));
       int status = reply.status();
-      if (status < WELL_FROM || status >= ILL_FROM) {
+      if (status < SUCCESS_FROM || status >= FAILURE_FROM) {
         return ProbeResult.failed("HTTP probe failed with statuscode: " + status);
       }
-      return status < REDIRECT_FROM ? ProbeResult.WELL
-          : new ProbeResult(Verdict.DOUBTFUL, "Probe terminated redirects, Response body: " + reply.body());
+      return status < REDIRECT_FROM ? ProbeResult.SUCCESS
+          : new ProbeResult(Verdict.WARNING, "Probe terminated redirects, Response body: " + reply.body());
     } catch (IOException failure) {
       return ProbeResult.failed(String.valueOf(failure.getMessage()));
     }
@@ -90,7 +90,7 @@ record ProbeHandlers(Commands commands, InstantSource clock, Container container
     var host = action.host();
     int port = Port.of(action.port(), container);
     try (var _ = Dial.to(host.isEmpty() ? podAddress : host, port, Deadline.in(timeout, clock))) {
-      return ProbeResult.WELL;
+      return ProbeResult.SUCCESS;
     } catch (IOException failure) {
       return ProbeResult.failed(String.valueOf(failure.getMessage()));
     }
@@ -99,7 +99,7 @@ record ProbeHandlers(Commands commands, InstantSource clock, Container container
   private ProbeResult check(GRPCAction action, Duration timeout) throws BadPort {
     int port = Port.of(IntOrString.of(action.port()), container);
     return new HealthCheck(podAddress, port, action.service().orElse(""), AGENT).problem(timeout)
-        .map(ProbeResult::failed).orElse(ProbeResult.WELL);
+        .map(ProbeResult::failed).orElse(ProbeResult.SUCCESS);
   }
 
   private static ProbeHandler withPort(PortQuestion handler) {

@@ -33,8 +33,8 @@ final class ProbeMetrics {
       var result = ask(handler);
       took.add(Duration.between(began, clock.instant()));
       counts.get(switch (result.verdict()) {
-        case WELL, DOUBTFUL -> 0;
-        case ILL -> 1;
+        case SUCCESS, WARNING -> 0;
+        case FAILURE -> 1;
         case UNKNOWN -> 2;
       }).increment();
       return result;

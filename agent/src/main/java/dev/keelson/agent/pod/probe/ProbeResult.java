@@ -6,20 +6,20 @@ package dev.keelson.agent.pod.probe;
  * @param text what is to be said of it; empty when all is well
  */
 record ProbeResult(Verdict verdict, String text) {
-  static final ProbeResult WELL = new ProbeResult(Verdict.WELL, "");
+  static final ProbeResult SUCCESS = new ProbeResult(Verdict.SUCCESS, "");
   /** Of a pod that is paused; neither counted nor reported. */
   static final ProbeResult SUSPENDED = new ProbeResult(Verdict.UNKNOWN, "suspended");
 
   static ProbeResult failed(String text) {
-    return new ProbeResult(Verdict.ILL, text);
+    return new ProbeResult(Verdict.FAILURE, text);
   }
 
   /** What an answer amounts to. */
   enum Verdict {
-    WELL,
+    SUCCESS,
     /** Successful, with a warning. */
-    DOUBTFUL,
-    ILL,
+    WARNING,
+    FAILURE,
     /** It could not be asked: this says nothing of the container. */
     UNKNOWN
   }

@@ -108,7 +108,7 @@ final class ProbedContainer {
       report(asking.probe().kind(), answer);
     }
     var counted = answer.verdict() == Verdict.UNKNOWN ? probeCounter
-        : probeCounter.count(answer.verdict() != Verdict.ILL, asking.probe());
+        : probeCounter.count(answer.verdict() != Verdict.FAILURE, asking.probe());
     if (counted.reported().equals(probeCounter.reported()) || goesOn(asking.probe(), answer, counted.last())) {
       ask(asking, counted, next(due, asking.probe().period()));
     }
@@ -124,9 +124,9 @@ final class ProbedContainer {
 
   private void report(ProbeKind kind, ProbeResult answer) {
     switch (answer.verdict()) {
-      case WELL -> { }
-      case DOUBTFUL -> warn.accept("ProbeWarning", kind.title() + " probe warning: " + answer.text());
-      case ILL -> warn.accept(UNHEALTHY, kind.title() + " probe failed: " + answer.text());
+      case SUCCESS -> { }
+      case WARNING -> warn.accept("ProbeWarning", kind.title() + " probe warning: " + answer.text());
+      case FAILURE -> warn.accept(UNHEALTHY, kind.title() + " probe failed: " + answer.text());
       case UNKNOWN -> warn.accept(UNHEALTHY,
           kind.title() + " probe errored and resulted in unknown state: " + answer.text());
     }

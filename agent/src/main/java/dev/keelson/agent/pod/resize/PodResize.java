@@ -3,7 +3,7 @@ package dev.keelson.agent.pod.resize;
 import dev.keelson.agent.pod.ContainerRun;
 import dev.keelson.agent.pod.PodRun;
 import dev.keelson.agent.pod.RunState.Creating;
-import dev.keelson.agent.pod.RunState.Live;
+import dev.keelson.agent.pod.RunState.Running;
 import dev.keelson.orchestrator.types.core.v1.Pod;
 import java.time.Instant;
 import java.util.HashMap;
@@ -151,7 +151,7 @@ public final class PodResize {
 
   /** The containers whose {@code resizePolicy} asks for a restart to get the allocated size. */
   public List<String> toRestart(PodRun run) {
-    return run.containers().stream().filter(each -> each.state() instanceof Live && needsRestart(each))
+    return run.containers().stream().filter(each -> each.state() instanceof Running && needsRestart(each))
         .map(ContainerRun::name).toList();
   }
 
@@ -168,7 +168,7 @@ public final class PodResize {
 
   private List<ContainerRun> outdated(PodRun run) {
     return run.containers().stream().filter(each -> !changes(each).isEmpty()
-        || (each.state() instanceof Live && uncertain.contains(each.name()))).toList();
+        || (each.state() instanceof Running && uncertain.contains(each.name()))).toList();
   }
 
   /**
@@ -180,7 +180,7 @@ public final class PodResize {
       return Optional.empty();
     }
     var outdated = outdated(run);
-    if (!outdated.stream().allMatch(each -> each.state() instanceof Live)) {
+    if (!outdated.stream().allMatch(each -> each.state() instanceof Running)) {
       return Optional.empty();
     }
     busy = true;

@@ -12,13 +12,13 @@ import java.util.OptionalLong;
  * What the state machine needs of a pod's specification and metadata.
  *
  * @param containers init containers first and ephemeral ones last, each in the pod's order
- * @param lifeMax {@code activeDeadlineSeconds}
+ * @param activeDeadline {@code activeDeadlineSeconds}
  * @param deleting whether it is being deleted
  * @param grace how long its containers have to end
  */
 public record RunSpec(
     String namespace, String name, String uid, List<ContainerSpec> containers, RestartPolicy restartPolicy,
-    Optional<Duration> lifeMax, boolean hostNetwork, boolean deleting, Duration grace) {
+    Optional<Duration> activeDeadline, boolean hostNetwork, boolean deleting, Duration grace) {
   /** Kubernetes' default grace period. */
   static final Duration GRACE_USUAL = Duration.ofSeconds(30);
 

@@ -4,16 +4,16 @@ import dev.keelson.agent.pod.ContainerRun;
 import dev.keelson.agent.pod.Instance;
 import dev.keelson.agent.pod.PodRun;
 import dev.keelson.agent.pod.RestartAll;
-import dev.keelson.agent.pod.RunState.Crashed;
 import dev.keelson.agent.pod.RunState.CreateFailed;
 import dev.keelson.agent.pod.RunState.Creating;
-import dev.keelson.agent.pod.RunState.Done;
-import dev.keelson.agent.pod.RunState.FetchDelayed;
-import dev.keelson.agent.pod.RunState.FetchFailed;
-import dev.keelson.agent.pod.RunState.Fetching;
-import dev.keelson.agent.pod.RunState.Halting;
 import dev.keelson.agent.pod.RunState.Idle;
-import dev.keelson.agent.pod.RunState.Live;
+import dev.keelson.agent.pod.RunState.ImagePullBackOff;
+import dev.keelson.agent.pod.RunState.ImagePullFailed;
+import dev.keelson.agent.pod.RunState.PullingImage;
+import dev.keelson.agent.pod.RunState.RestartBackOff;
+import dev.keelson.agent.pod.RunState.Running;
+import dev.keelson.agent.pod.RunState.Terminated;
+import dev.keelson.agent.pod.RunState.Terminating;
 import dev.keelson.agent.pod.Stage.Suspended;
 import dev.keelson.agent.pod.Termination;
 import dev.keelson.agent.pod.spec.ContainerRole;
@@ -57,18 +57,18 @@ final class ContainerStatuses {
 
   private static ContainerState state(ContainerRun run, PodRun pod) {
     return switch (run.state()) {
-      case Live live -> running(live);
-      case Halting halting -> running(halting.was());
-      case Done _ -> run.last().map(ContainerStatuses::terminated).orElseGet(ContainerState::empty);
-      case Crashed _ -> isPaused(run) ? paused(run, pod) : ended(run, pod);
+      case Running live -> running(live);
+      case Terminating terminating -> running(terminating.was());
+      case Terminated _ -> run.last().map(ContainerStatuses::terminated).orElseGet(ContainerState::empty);
+      case RestartBackOff _ -> isPaused(run) ? paused(run, pod) : ended(run, pod);
       case Idle _ when pod.stage() instanceof Suspended ->
           waiting("NodeShutdown", "The container starts when its node has booted.");
       case Idle _ when run.last().isPresent() && pod.spec().mayRestartAll() ->
           waiting(RestartAll.WAITING, "The container is removed because RestartAllContainers in place");
-      case Idle _, Fetching _, Creating _ ->
+      case Idle _, PullingImage _, Creating _ ->
           wouldBeFinal(run, pod) ? waiting("ContainerCreating", "") : ended(run, pod);
-      case FetchFailed failed -> waiting(failed.reason(), failed.message());
-      case FetchDelayed delayed -> waiting("ImagePullBackOff",
+      case ImagePullFailed failed -> waiting(failed.reason(), failed.message());
+      case ImagePullBackOff delayed -> waiting("ImagePullBackOff",
           "Back-off pulling image \"" + delayed.image() + "\": ErrImagePull: " + delayed.message());
       case CreateFailed failed -> waiting(failed.reason(), failed.message());
     };
@@ -100,17 +100,17 @@ final class ContainerStatuses {
   /** The newest end that {@code state} does not show. */
   private static ContainerState lastState(ContainerRun run, PodRun pod) {
     boolean further = switch (run.state()) {
-      case Live _, Halting _, FetchFailed _, FetchDelayed _, CreateFailed _ -> true;
-      case Crashed _ -> isPaused(run);
+      case Running _, Terminating _, ImagePullFailed _, ImagePullBackOff _, CreateFailed _ -> true;
+      case RestartBackOff _ -> isPaused(run);
       case Idle _ -> pod.stage() instanceof Suspended || wouldBeFinal(run, pod);
-      case Fetching _, Creating _ -> wouldBeFinal(run, pod);
-      case Done _ -> false;
+      case PullingImage _, Creating _ -> wouldBeFinal(run, pod);
+      case Terminated _ -> false;
     };
     return (further ? run.last() : run.beforeLast())
         .map(ContainerStatuses::terminated).orElseGet(ContainerState::empty);
   }
 
-  private static ContainerState running(Live live) {
+  private static ContainerState running(Running live) {
     return ContainerState.empty().setRunning(ContainerStateRunning.empty().setStartedAt(live.startedAt()));
   }
 

@@ -4,9 +4,9 @@ import dev.keelson.agent.pod.ContainerRun;
 import dev.keelson.agent.pod.PodRun;
 import dev.keelson.agent.pod.RestartAll;
 import dev.keelson.agent.pod.Signal.PodRejected;
-import dev.keelson.agent.pod.Stage.Cause.Verdict;
+import dev.keelson.agent.pod.Stage.Cause.FailedByNode;
 import dev.keelson.agent.pod.Stage.Ended;
-import dev.keelson.agent.pod.Stage.Renewing;
+import dev.keelson.agent.pod.Stage.RecreatingSandbox;
 import dev.keelson.agent.pod.Stage.Restarting;
 import dev.keelson.agent.pod.Stage.Suspended;
 import dev.keelson.agent.pod.spec.ContainerRole;
@@ -42,17 +42,18 @@ final class PodConditions {
 
   List<PodCondition> all() {
     add("PodReadyToStartContainers", run.isSandboxed(), "", "");
-    initialised();
+    initialized();
     ready();
     containersReady("ContainersReady");
     add("PodScheduled", true, "", "");
     if (run.spec().mayRestartAll()) {
       restartingAll();
     }
-    if (run.cause().orElse(null) instanceof Verdict(var reason, var message)
+    if (run.cause().orElse(null) instanceof FailedByNode(var reason, var message)
         && (reason.equals("Evicted") || reason.equals("Terminated"))) {
       add("DisruptionTarget", true, "TerminationByKubelet", message);
-    } else if (run.cause().orElse(null) instanceof Verdict(var reason, _) && reason.equals(PodRejected.PREEMPTING)) {
+    } else if (run.cause().orElse(null) instanceof FailedByNode(var reason, _)
+        && reason.equals(PodRejected.PREEMPTING)) {
       add("DisruptionTarget", true, "TerminationByKubelet",
           "Pod was preempted by Kubelet to accommodate a critical pod.");
     }
@@ -71,7 +72,7 @@ final class PodConditions {
     return run.phase() == PodPhase.SUCCEEDED ? "PodCompleted" : "PodFailed";
   }
 
-  private void initialised() {
+  private void initialized() {
     if (run.phase() == PodPhase.SUCCEEDED) {
       add("Initialized", true, "PodCompleted", "");
       return;
@@ -89,11 +90,12 @@ final class PodConditions {
       add("Ready", false, "NodeShutdown", "The node is shutting down.");
       return;
     }
-    if (run.stage() instanceof Renewing) { // Its address is gone, although its containers still count as running.
+    if (run.stage() instanceof RecreatingSandbox) {
+      // Its address is gone, although its containers still count as running.
       add("Ready", false, "SandboxChanged", "The pod's sandbox has stopped.");
       return;
     }
-    if (!run.hasEnded() && run.cause().orElse(null) instanceof Verdict(var reason, var message)) {
+    if (!run.hasEnded() && run.cause().orElse(null) instanceof FailedByNode(var reason, var message)) {
       add("Ready", false, reason, message); // Unlike a deletion, an eviction is invisible to Services until it ends.
       return;
     }

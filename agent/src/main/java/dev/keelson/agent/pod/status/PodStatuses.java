@@ -4,7 +4,7 @@ import static java.util.Comparator.comparing;
 
 import dev.keelson.agent.pod.ContainerRun;
 import dev.keelson.agent.pod.PodRun;
-import dev.keelson.agent.pod.Stage.Cause.Verdict;
+import dev.keelson.agent.pod.Stage.Cause.FailedByNode;
 import dev.keelson.agent.pod.Stage.Ended;
 import dev.keelson.agent.pod.Stage.Suspended;
 import dev.keelson.orchestrator.types.core.v1.HostIP;
@@ -31,10 +31,10 @@ public final class PodStatuses {
     if (generation > 0) {
       status.setObservedGeneration(generation);
     }
-    if (run.stage() instanceof Ended(Verdict(var reason, var message), _)) {
+    if (run.stage() instanceof Ended(FailedByNode(var reason, var message), _)) {
       status.setReason(reason).setMessage(message);
     }
-    if (run.isStillborn()) {
+    if (run.wasRejected()) {
       return status.setStartTime(run.startTime());
     }
     status.setConditions(new PodConditions(run, pod, before, now).all());

@@ -25,7 +25,7 @@ public final class ResizeStatus {
    * @param before what was reported before
    */
   public static void addTo(PodStatus status, PodResize resize, PodRun run, Pod pod, PodStatus before, Instant now) {
-    if (run.isStillborn()) {
+    if (run.wasRejected()) {
       return;
     }
     status.initContainerStatuses().forEach(each -> container(each, resize, run));

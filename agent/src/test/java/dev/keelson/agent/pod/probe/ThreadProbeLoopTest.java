@@ -26,9 +26,9 @@ final class ThreadProbeLoopTest {
   void answers_are_heard_on_the_owners_thread() throws Exception {
     try (var drive = new ThreadProbeLoop(() -> Instant.EPOCH)) {
       var received = new CompletableFuture<String>();
-      drive.ask(() -> ProbeResult.WELL,
+      drive.ask(() -> ProbeResult.SUCCESS,
           answer -> received.complete(answer.verdict() + " " + Thread.currentThread().getName()));
-      assertEquals("WELL probes", await(received));
+      assertEquals("SUCCESS probes", await(received));
     }
   }
 
@@ -55,7 +55,7 @@ final class ThreadProbeLoopTest {
         } finally {
           interrupted.complete(true);
         }
-        return ProbeResult.WELL;
+        return ProbeResult.SUCCESS;
       }, _ -> { });
       await(asked);
       pending.cancel();

@@ -1,26 +1,26 @@
 package dev.keelson.agent.pod;
 
-import dev.keelson.agent.pod.RunState.Afterwards;
-import dev.keelson.agent.pod.RunState.Crashed;
+import dev.keelson.agent.pod.RunState.AfterExit;
 import dev.keelson.agent.pod.RunState.CreateFailed;
 import dev.keelson.agent.pod.RunState.Creating;
-import dev.keelson.agent.pod.RunState.Done;
-import dev.keelson.agent.pod.RunState.FetchDelayed;
-import dev.keelson.agent.pod.RunState.FetchFailed;
-import dev.keelson.agent.pod.RunState.Fetching;
-import dev.keelson.agent.pod.RunState.Halting;
 import dev.keelson.agent.pod.RunState.Idle;
-import dev.keelson.agent.pod.RunState.Live;
+import dev.keelson.agent.pod.RunState.ImagePullBackOff;
+import dev.keelson.agent.pod.RunState.ImagePullFailed;
+import dev.keelson.agent.pod.RunState.PullingImage;
+import dev.keelson.agent.pod.RunState.RestartBackOff;
+import dev.keelson.agent.pod.RunState.Running;
+import dev.keelson.agent.pod.RunState.Terminated;
+import dev.keelson.agent.pod.RunState.Terminating;
 import dev.keelson.agent.pod.Stage.Cause;
-import dev.keelson.agent.pod.Stage.Cause.Verdict;
+import dev.keelson.agent.pod.Stage.Cause.FailedByNode;
 import dev.keelson.agent.pod.Stage.Ended;
-import dev.keelson.agent.pod.Stage.Initialising;
+import dev.keelson.agent.pod.Stage.Initialized;
+import dev.keelson.agent.pod.Stage.Initializing;
 import dev.keelson.agent.pod.Stage.Preparing;
-import dev.keelson.agent.pod.Stage.Renewing;
+import dev.keelson.agent.pod.Stage.RecreatingSandbox;
 import dev.keelson.agent.pod.Stage.Restarting;
 import dev.keelson.agent.pod.Stage.Stopping;
 import dev.keelson.agent.pod.Stage.Suspended;
-import dev.keelson.agent.pod.Stage.Working;
 import dev.keelson.agent.pod.spec.ContainerRole;
 import dev.keelson.agent.pod.spec.RestartAction;
 import dev.keelson.orchestrator.types.core.v1.RestartPolicy;
@@ -30,33 +30,34 @@ import java.util.Collections;
 import java.util.List;
 
 /** Handles containers that terminate by themselves, and pods that have to be stopped. */
-final class Ending {
+final class PodTermination {
   /** The least time that an evicted pod gets to stop. */
   private static final Duration GRACE_REFUSED = Duration.ofSeconds(1);
 
-  private Ending() {}
+  private PodTermination() {}
 
   static void exited(MutableRun mutableRun, Signal.Exited exited) {
     mutableRun.container(exited.container()).ifPresent(run -> {
       switch (run.state()) {
-        case Live live -> after(mutableRun, ended(mutableRun, run, live, exited.end()),
+        case Running live -> after(mutableRun, ended(mutableRun, run, live, exited.end()),
             run.spec().onExit(exited.end().exitCode(), mutableRun.spec.restartPolicy()), mutableRun.now);
-        case Halting(var was, _, var afterwards) -> {
+        case Terminating(var was, _, var afterExit) -> {
           var ended = ended(mutableRun, run, was, exited.end());
-          switch (afterwards) {
-            case REST -> mutableRun.put(ended.in(new Done()));
-            case REPLACEMENT -> mutableRun.put(ended.in(new Crashed(mutableRun.now)));
+          switch (afterExit) {
+            case STAY_TERMINATED -> mutableRun.put(ended.in(new Terminated()));
+            case REPLACEMENT -> mutableRun.put(ended.in(new RestartBackOff(mutableRun.now)));
             // From the end before, so that what fails rarely never waits.
             case RETRY -> after(mutableRun, ended, afterProbe(mutableRun, run, exited.end().exitCode()),
                 run.last().map(Termination::finishedAt).orElse(mutableRun.now));
           }
         }
-        case Idle _, Fetching _, FetchFailed _, FetchDelayed _, Creating _, CreateFailed _, Crashed _, Done _ -> { }
+        case Idle _, PullingImage _, ImagePullFailed _, ImagePullBackOff _, Creating _, CreateFailed _,
+            RestartBackOff _, Terminated _ -> { }
       }
     });
   }
 
-  private static ContainerRun ended(MutableRun mutableRun, ContainerRun run, Live live, End end) {
+  private static ContainerRun ended(MutableRun mutableRun, ContainerRun run, Running live, End end) {
     var id = run.instance().map(Instance::id).orElse("");
     return run.ended(Termination.of(end, live.startedAt(), mutableRun.now, id));
   }
@@ -73,21 +74,21 @@ final class Ending {
   /** A crash delay counts from {@code since}. */
   private static void after(MutableRun mutableRun, ContainerRun run, RestartAction action, Instant since) {
     switch (mutableRun.stage instanceof Stopping ? RestartAction.NONE : action) {
-      case NONE -> mutableRun.put(run.in(new Done()));
-      case RESTART -> pause(mutableRun, run, since);
+      case NONE -> mutableRun.put(run.in(new Terminated()));
+      case RESTART -> backOff(mutableRun, run, since);
       case RESTART_ALL_CONTAINERS -> RestartAll.begin(mutableRun, run);
     }
   }
 
   /** Until it is started again: the first time at once, then ever longer after {@code since}. */
-  static void pause(MutableRun mutableRun, ContainerRun run, Instant since) {
+  static void backOff(MutableRun mutableRun, ContainerRun run, Instant since) {
     var delay = run.crashes().at(mutableRun.now);
     var due = since.plus(delay.delay());
     boolean waits = due.isAfter(mutableRun.now);
     if (waits) {
       recordBackOff(mutableRun, run);
     }
-    mutableRun.put(run.delayed(delay, run.failures()).in(new Crashed(waits ? due : mutableRun.now)));
+    mutableRun.put(run.delayed(delay, run.failures()).in(new RestartBackOff(waits ? due : mutableRun.now)));
   }
 
   static void recordBackOff(MutableRun mutableRun, ContainerRun run) {
@@ -96,29 +97,29 @@ final class Ending {
   }
 
   /** Kubelet says so of what is started again, and of nothing else. */
-  static void failing(MutableRun mutableRun, Signal.ProbeFailed failing) {
-    mutableRun.container(failing.container()).ifPresent(run -> {
-      if (run.state() instanceof Live live && !(mutableRun.stage instanceof Stopping)) {
-        mutableRun.event(run, "Killing", "Container " + run.name() + " failed " + failing.probe() + " probe"
+  static void probeFailed(MutableRun mutableRun, Signal.ProbeFailed probeFailed) {
+    mutableRun.container(probeFailed.container()).ifPresent(run -> {
+      if (run.state() instanceof Running live && !(mutableRun.stage instanceof Stopping)) {
+        mutableRun.event(run, "Killing", "Container " + run.name() + " failed " + probeFailed.probe() + " probe"
             + (isRetried(mutableRun, run) ? ", will be restarted" : ""));
-        var grace = failing.grace().orElse(mutableRun.spec.grace());
+        var grace = probeFailed.grace().orElse(mutableRun.spec.grace());
         mutableRun.actions.add(new Action.StopContainer(run.spec(), grace));
-        mutableRun.put(run.in(new Halting(live, mutableRun.now.plus(grace), Afterwards.RETRY)));
+        mutableRun.put(run.in(new Terminating(live, mutableRun.now.plus(grace), AfterExit.RETRY)));
       }
     });
   }
 
   static void refused(MutableRun mutableRun, Signal.PodRejected refused) {
-    var verdict = new Verdict(refused.reason(), refused.message());
+    var failure = new FailedByNode(refused.reason(), refused.message());
     var grace = Collections.min(List.of(refused.graceMax(), mutableRun.spec.grace()));
     var killAt = mutableRun.now.plus(Collections.max(List.of(grace, GRACE_REFUSED)));
     switch (mutableRun.stage) {
       case Preparing _ when mutableRun.containers.stream().noneMatch(ContainerRun::hasRun) ->
-          end(mutableRun, new Verdict(refused.reason(), "Pod was rejected: " + refused.message()));
-      case Preparing _, Initialising _, Working _, Restarting _, Renewing _ ->
-          mutableRun.stage = new Stopping(verdict, killAt);
-      case Suspended(var due, _) -> mutableRun.stage = new Stopping(verdict, due).atLatest(killAt, verdict);
-      case Stopping stopping -> mutableRun.stage = stopping.atLatest(killAt, verdict);
+          end(mutableRun, new FailedByNode(refused.reason(), "Pod was rejected: " + refused.message()));
+      case Preparing _, Initializing _, Initialized _, Restarting _, RecreatingSandbox _ ->
+          mutableRun.stage = new Stopping(failure, killAt);
+      case Suspended(var due, _) -> mutableRun.stage = new Stopping(failure, due).atLatest(killAt, failure);
+      case Stopping stopping -> mutableRun.stage = stopping.atLatest(killAt, failure);
       case Ended _ -> {
         return;
       }
@@ -127,7 +128,7 @@ final class Ending {
   }
 
   static void stop(MutableRun mutableRun, Stopping stopping) {
-    if (quieten(mutableRun, stopping.killAt())) {
+    if (stopContainers(mutableRun, stopping.killAt())) {
       settle(mutableRun);
       end(mutableRun, stopping.cause());
     }
@@ -139,16 +140,16 @@ final class Ending {
    *
    * @return whether all have stopped
    */
-  static boolean quieten(MutableRun mutableRun, Instant killAt) {
-    mutableRun.containers.replaceAll(Ending::giveUp);
+  static boolean stopContainers(MutableRun mutableRun, Instant killAt) {
+    mutableRun.containers.replaceAll(PodTermination::giveUp);
     var first = mutableRun.containers.stream().filter(run -> !run.is(ContainerRole.SIDECAR)).toList();
-    first.forEach(run -> halt(mutableRun, run, killAt));
-    if (first.stream().anyMatch(Ending::isBusy)) {
+    first.forEach(run -> stopContainer(mutableRun, run, killAt));
+    if (first.stream().anyMatch(PodTermination::isBusy)) {
       return false;
     }
     for (var run : mutableRun.containers.reversed()) {
       if (isBusy(run)) {
-        halt(mutableRun, run, killAt);
+        stopContainer(mutableRun, run, killAt);
         return false;
       }
     }
@@ -158,9 +159,9 @@ final class Ending {
   /** What has not been started, or not again, will not be. */
   private static ContainerRun giveUp(ContainerRun run) {
     return switch (run.state()) {
-      case Idle _, Fetching _, FetchFailed _, FetchDelayed _, CreateFailed _, Crashed _ ->
-          run.in(run.last().isPresent() ? new Done() : new Idle());
-      case Creating _, Live _, Halting _, Done _ -> run;
+      case Idle _, PullingImage _, ImagePullFailed _, ImagePullBackOff _, CreateFailed _, RestartBackOff _ ->
+          run.in(run.last().isPresent() ? new Terminated() : new Idle());
+      case Creating _, Running _, Terminating _, Terminated _ -> run;
     };
   }
 
@@ -170,32 +171,33 @@ final class Ending {
   }
 
   /** A container that is already being stopped is only asked again with a shorter grace period. */
-  private static void halt(MutableRun mutableRun, ContainerRun run, Instant killAt) {
+  private static void stopContainer(MutableRun mutableRun, ContainerRun run, Instant killAt) {
     var left = Duration.between(mutableRun.now, killAt);
-    var halt = new Action.StopContainer(run.spec(), left.isNegative() ? Duration.ZERO : left);
+    var stop = new Action.StopContainer(run.spec(), left.isNegative() ? Duration.ZERO : left);
     switch (run.state()) {
-      case Live live -> {
+      case Running live -> {
         mutableRun.event(run, "Killing", "Stopping container " + run.name());
-        mutableRun.actions.add(halt);
-        mutableRun.put(run.in(new Halting(live, killAt, Afterwards.REST)));
+        mutableRun.actions.add(stop);
+        mutableRun.put(run.in(new Terminating(live, killAt, AfterExit.STAY_TERMINATED)));
       }
-      case Halting(var was, var before, _) -> {
+      case Terminating(var was, var before, _) -> {
         boolean sooner = killAt.isBefore(before);
         if (sooner) {
-          mutableRun.actions.add(halt);
+          mutableRun.actions.add(stop);
         }
-        mutableRun.put(run.in(new Halting(was, sooner ? killAt : before, Afterwards.REST)));
+        mutableRun.put(run.in(new Terminating(was, sooner ? killAt : before, AfterExit.STAY_TERMINATED)));
       }
-      case Idle _, Fetching _, FetchFailed _, FetchDelayed _, Creating _, CreateFailed _, Crashed _, Done _ -> { }
+      case Idle _, PullingImage _, ImagePullFailed _, ImagePullBackOff _, Creating _, CreateFailed _,
+          RestartBackOff _, Terminated _ -> { }
     }
   }
 
   /** A main container that never ran gets the status of one whose result is unknown. */
   private static void settle(MutableRun mutableRun) {
-    boolean initialised = mutableRun.step().run().isInitialised();
+    boolean initialized = mutableRun.step().run().isInitialized();
     for (var run : List.copyOf(mutableRun.containers)) {
-      if (initialised && run.is(ContainerRole.MAIN) && !run.isDone()) {
-        mutableRun.put((run.last().isPresent() ? run : run.ended(Termination.unknown())).in(new Done()));
+      if (initialized && run.is(ContainerRole.MAIN) && !run.isDone()) {
+        mutableRun.put((run.last().isPresent() ? run : run.ended(Termination.unknown())).in(new Terminated()));
       }
     }
   }

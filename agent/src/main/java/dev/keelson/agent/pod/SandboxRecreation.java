@@ -1,13 +1,13 @@
 package dev.keelson.agent.pod;
 
 import dev.keelson.agent.pod.RunState.Idle;
-import dev.keelson.agent.pod.Stage.Cause.Through;
-import dev.keelson.agent.pod.Stage.Initialising;
+import dev.keelson.agent.pod.Stage.Cause.Finished;
+import dev.keelson.agent.pod.Stage.Initialized;
+import dev.keelson.agent.pod.Stage.Initializing;
 import dev.keelson.agent.pod.Stage.Preparing;
-import dev.keelson.agent.pod.Stage.Renewing;
+import dev.keelson.agent.pod.Stage.RecreatingSandbox;
 import dev.keelson.agent.pod.Stage.Restarting;
 import dev.keelson.agent.pod.Stage.Stopping;
-import dev.keelson.agent.pod.Stage.Working;
 import dev.keelson.agent.pod.spec.RestartAction;
 import dev.keelson.orchestrator.types.core.v1.RestartPolicy;
 import java.util.List;
@@ -16,27 +16,27 @@ import java.util.List;
  * Restarts a pod that has lost its sandbox: its remaining containers are stopped, then it starts again with its first
  * init container.
  */
-final class Renewal {
-  private Renewal() {}
+final class SandboxRecreation {
+  private SandboxRecreation() {}
 
   static void begin(MutableRun mutableRun) {
-    if (mutableRun.stage instanceof Initialising || mutableRun.stage instanceof Working
+    if (mutableRun.stage instanceof Initializing || mutableRun.stage instanceof Initialized
         || mutableRun.stage instanceof Restarting) {
       mutableRun.actions.add(new Action.RecordEvent(
           false, "SandboxChanged", "Pod sandbox changed, it will be killed and re-created.", ""));
-      mutableRun.stage = new Renewing(mutableRun.now.plus(mutableRun.spec.grace()));
+      mutableRun.stage = new RecreatingSandbox(mutableRun.now.plus(mutableRun.spec.grace()));
     }
   }
 
-  static void go(MutableRun mutableRun, Renewing renewing) {
-    if (!Ending.quieten(mutableRun, renewing.killAt())) {
+  static void go(MutableRun mutableRun, RecreatingSandbox recreating) {
+    if (!PodTermination.stopContainers(mutableRun, recreating.killAt())) {
       return;
     }
     var rules = mutableRun.containers.stream()
         .flatMap(run -> run.last().flatMap(end -> run.spec().rule(end.exitCode())).stream()).toList();
     if (mutableRun.spec.runsOnce() && rules.isEmpty()
         && mutableRun.containers.stream().anyMatch(ContainerRun::hasRun)) {
-      mutableRun.stage = new Stopping(new Through(), renewing.killAt());
+      mutableRun.stage = new Stopping(new Finished(), recreating.killAt());
       return;
     }
     boolean all = rules.contains(RestartAction.RESTART_ALL_CONTAINERS);
