@@ -83,7 +83,7 @@ final class Connections {
     var balancer = parts.add(BalancerAddresses.start(
         new BalancerSettings(settings.name(), settings.address(), Tools.HERE), services, nodes, current,
         ForwardClock.SYSTEM, reporter("load balancer")));
-    parts.add(PeerMonitor.start(podNetwork, nodes, network.ready(), ForwardClock.SYSTEM, ForwardClock.MONOTONIC,
+    parts.add(PeerMonitor.start(podNetwork, nodes, network.ready(), ForwardClock.MONOTONIC,
         new PeerMonitor.Listener(network::checkPath, avoidance(proxy, balancer, nodes))));
     parts.add(selfTest.start(podNetwork, nodes, dns, network.ready()));
     parts.add(ProxyListeners.start(settings.name(), cluster.proxyMode(), proxy, services, nodes, ForwardClock.SYSTEM,

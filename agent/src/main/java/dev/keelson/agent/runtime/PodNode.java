@@ -13,7 +13,6 @@ import dev.keelson.base.worker.Next;
 import dev.keelson.base.worker.Threads;
 import dev.keelson.base.worker.Worker;
 import dev.keelson.base.worker.Workers;
-import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.event.EventRecorder;
 import dev.keelson.orchestrator.object.ObjectKey;
 import dev.keelson.orchestrator.types.core.v1.Pod;

@@ -27,7 +27,6 @@ import org.slf4j.LoggerFactory;
  * as {@link Died}.
  */
 public final class Worker implements AutoCloseable {
-  private static final Logger LOG = LoggerFactory.getLogger(Worker.class);
   private static final Duration CLOSE_LIMIT = Duration.ofSeconds(5);
 
   private final String name;
@@ -72,7 +71,7 @@ public final class Worker implements AutoCloseable {
     this.condition = settings.condition;
     this.recheck = settings.recheck;
     this.cleanUp = settings.cleanUp;
-    this.onFailure = settings.onFailure.orElse(failed -> LOG.error("Worker \"{}\" failed", settings.name, failed));
+    this.onFailure = settings.onFailure.orElse(failed -> log().error("Worker \"{}\" failed", settings.name, failed));
     this.metrics = WorkerMetrics.named(name);
     this.agenda = new Agenda(clock, settings.minInterval);
     this.driver = settings.workers.driver(this, name, settings.platform);
@@ -151,7 +150,7 @@ public final class Worker implements AutoCloseable {
     cancel();
     try {
       if (!driver.isCurrent() && !awaitEnd(CLOSE_LIMIT)) {
-        LOG.debug("Worker \"{}\" is still running {} s after it was cancelled", name, CLOSE_LIMIT.toSeconds());
+        log().debug("Worker \"{}\" is still running {} s after it was cancelled", name, CLOSE_LIMIT.toSeconds());
       }
     } catch (InterruptedException hurried) {
       Thread.currentThread().interrupt();
@@ -165,6 +164,11 @@ public final class Worker implements AutoCloseable {
 
   public boolean hasEnded() {
     return ended.getCount() == 0;
+  }
+
+  /** Not a constant, because a short command that logs nothing should not spend time on starting the logger. */
+  private static Logger log() {
+    return LoggerFactory.getLogger(Worker.class);
   }
 
   private void enqueue(Runnable message) {

@@ -72,6 +72,13 @@ public final class WorkerBuilder {
     return this;
   }
 
+  /** Lets an exception end the worker as an error does. This is for work whose failure no retry can repair. */
+  public WorkerBuilder dieOnFailure() {
+    return onFailure(failed -> {
+      throw failed instanceof RuntimeException unchecked ? unchecked : new IllegalStateException(failed);
+    });
+  }
+
   /** Uses a platform thread. Work needs one if it blocks in native code or a file system, or computes for long. */
   public WorkerBuilder onPlatformThread() {
     platform = true;

@@ -114,6 +114,17 @@ final class WorkerThreadTest {
   }
 
   @Test
+  void an_exception_can_be_fatal_too() throws Exception {
+    var failure = new IllegalArgumentException();
+    var uncaught = new CompletableFuture<Throwable>();
+    builder.dieOnFailure().start(() -> {
+      Thread.currentThread().setUncaughtExceptionHandler((_, cause) -> uncaught.complete(cause));
+      throw failure;
+    });
+    assertSame(failure, assertInstanceOf(Worker.Died.class, uncaught.get()).getCause());
+  }
+
+  @Test
   void a_worker_that_never_started_ends_at_once() {
     var worker = builder.build();
     assertFalse(worker.hasEnded());

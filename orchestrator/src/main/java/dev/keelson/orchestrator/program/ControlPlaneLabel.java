@@ -8,7 +8,6 @@ import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.Patch;
 import dev.keelson.orchestrator.client.Selection;
 import dev.keelson.orchestrator.client.informer.TypedInformer;
-import dev.keelson.orchestrator.client.queue.WorkQueue;
 import dev.keelson.orchestrator.object.ObjectKey;
 import dev.keelson.orchestrator.types.core.v1.Node;
 import dev.keelson.orchestrator.value.IpSyntax;

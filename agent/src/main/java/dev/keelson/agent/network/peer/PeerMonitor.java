@@ -10,7 +10,6 @@ import dev.keelson.base.time.Time;
 import dev.keelson.base.worker.Next;
 import dev.keelson.base.worker.Worker;
 import dev.keelson.base.worker.Workers;
-import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.informer.TypedInformer;
 import dev.keelson.orchestrator.client.liveness.PeerReports;
 import dev.keelson.orchestrator.client.liveness.Reachability;

@@ -89,7 +89,7 @@ public final class HealthPort implements AutoCloseable {
       var opened = new ServerSocket(address.getPort(), 0, address.getAddress());
       connections = Optional.of(opened);
       new Acceptor(opened, CLIENTS_MAX, Acceptor.within(PATIENCE, this::serve))
-          .start("health port " + address.getPort());
+          .start("health port");
     }
   }
 

@@ -1,11 +1,10 @@
 package dev.keelson.agent.pod.staticpod;
 
 import dev.keelson.agent.pod.lifecycle.Report;
-import dev.keelson.orchestrator.object.ObjectKey;
 import dev.keelson.base.worker.Next;
 import dev.keelson.base.worker.Worker;
 import dev.keelson.base.worker.Workers;
-import dev.keelson.orchestrator.client.ObjectKey;
+import dev.keelson.orchestrator.object.ObjectKey;
 import dev.keelson.orchestrator.types.core.v1.Pod;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -20,7 +20,6 @@ import dev.keelson.agent.network.service.ServiceBook;
 import dev.keelson.agent.sample.MemoryApi;
 import dev.keelson.agent.sample.SampleReporter;
 import dev.keelson.base.worker.Wait;
-import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.Selection;
 import dev.keelson.orchestrator.client.informer.TypedInformer;
 import dev.keelson.orchestrator.object.ObjectKey;

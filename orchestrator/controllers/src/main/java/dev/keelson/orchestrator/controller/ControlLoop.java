@@ -5,7 +5,6 @@ import dev.keelson.base.time.Backoff;
 import dev.keelson.base.worker.Next;
 import dev.keelson.base.worker.Worker;
 import dev.keelson.base.worker.Workers;
-import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.ResourceType;
 import dev.keelson.orchestrator.client.Unreachable;
 import dev.keelson.orchestrator.client.informer.Informers;

@@ -3,7 +3,7 @@ package dev.keelson.orchestrator.controller;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.keelson.orchestrator.client.ObjectKey;
+import dev.keelson.orchestrator.object.ObjectKey;
 import dev.keelson.orchestrator.status.Refusals;
 import org.junit.jupiter.api.Test;
 

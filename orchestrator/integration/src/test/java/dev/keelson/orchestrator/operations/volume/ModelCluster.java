@@ -116,7 +116,7 @@ final class ModelCluster implements Transport {
       assertTrue(step < 500, () -> "stuck at " + nodes.state(running.getFirst()).transfer());
       var volume = running.get(random.nextInt(running.size()));
       try {
-        if (drivers.computeIfAbsent(volume, nodes::driver).step() == TransferSteps.Next.NEVER) {
+        if (drivers.computeIfAbsent(volume, nodes::driver).step() instanceof Next.Done) {
           running.remove(volume);
         }
       } catch (Killed _) {

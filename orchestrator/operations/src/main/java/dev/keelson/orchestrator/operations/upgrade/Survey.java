@@ -5,7 +5,6 @@ import static java.util.Objects.requireNonNull;
 import dev.keelson.api.etcd.PeerRequests;
 import dev.keelson.base.Causes;
 import dev.keelson.base.worker.Threads;
-import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.RestClient;
 import dev.keelson.orchestrator.client.Selection;
 import dev.keelson.orchestrator.client.Unreachable;

@@ -4,7 +4,6 @@ import dev.keelson.base.Causes;
 import dev.keelson.base.GoDuration;
 import dev.keelson.base.time.SystemTime;
 import dev.keelson.base.worker.Wait;
-import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.RestClient;
 import dev.keelson.orchestrator.client.Unreachable;
 import dev.keelson.orchestrator.client.join.RestoreNotice;

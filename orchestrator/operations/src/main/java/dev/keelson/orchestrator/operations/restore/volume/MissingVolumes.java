@@ -3,7 +3,6 @@ package dev.keelson.orchestrator.operations.restore.volume;
 import dev.keelson.base.Causes;
 import dev.keelson.base.UserError;
 import dev.keelson.base.worker.Wait;
-import dev.keelson.orchestrator.client.ObjectKey;
 import dev.keelson.orchestrator.client.RestClient;
 import dev.keelson.orchestrator.client.Selection;
 import dev.keelson.orchestrator.client.join.RestoreNotice;
