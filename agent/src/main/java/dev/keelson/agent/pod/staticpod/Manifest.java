@@ -72,7 +72,7 @@ final class Manifest {
       warnings.accept("spec.resources has no effect in a static pod; set the resources of its containers instead");
     }
     pod.editSpec().removeResources();
-    var errors = Rules.of(Release.LATEST).lenient().create(PodRules.POD, true, pod.tree());
+    var errors = Rules.of(Release.LATEST).withLegacyRules().create(PodRules.POD, true, pod.tree());
     if (!errors.isEmpty()) {
       throw new BadManifest(
           errors.stream().map(each -> each.path() + ": " + each.body()).collect(Collectors.joining(", ")));

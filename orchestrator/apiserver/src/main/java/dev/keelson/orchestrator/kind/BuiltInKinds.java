@@ -81,7 +81,7 @@ public final class BuiltInKinds implements Kinds {
   public List<FieldError> checkCreate(Resource resource, ObjectNode object) {
     var errors = checkCreate(rules, resource, object);
     return !errors.isEmpty() && isFromTemplate(resource, object)
-        && checkCreate(rules.lenient(), resource, object).isEmpty() ? List.of() : errors;
+        && checkCreate(rules.withLegacyRules(), resource, object).isEmpty() ? List.of() : errors;
   }
 
   private List<FieldError> checkCreate(Rules checks, Resource resource, ObjectNode object) {

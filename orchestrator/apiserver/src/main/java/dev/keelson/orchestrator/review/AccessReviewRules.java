@@ -27,7 +27,7 @@ final class AccessReviewRules {
       spec.user().invalid("at least one of user or group must be specified");
     }
     boolean local = kind.startsWith("Local");
-    if (value.exact() && !List.of("namespace", "managedFields").containsAll(value.metadata().keys())) {
+    if (!value.legacyRules() && !List.of("namespace", "managedFields").containsAll(value.metadata().keys())) {
       value.metadata().invalid(inGoOrder(review.editMetadata().tree()),
           local ? "must be empty except for namespace" : "must be empty");
     }
@@ -49,7 +49,7 @@ final class AccessReviewRules {
     if (!resource.present() && !path.present()) {
       resource.orEmptyMap().invalid("exactly one of nonResourceAttributes or resourceAttributes must be specified");
     }
-    if (!resource.exact()) {
+    if (resource.legacyRules()) {
       return;
     }
     var fields = resource.fieldSelector();

@@ -33,7 +33,7 @@ final class KindRulesTest {
   @ParameterizedTest(name = "{0} {1}")
   @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
       ns apps/ReplicaSet | {spec: {template: {spec: {containers: [{name: c, image: i}]}}}} | spec.selector: Required \
-      value
+      value;spec.template.metadata.labels: Invalid value: null: `selector` does not match template `labels`
       ns apps/StatefulSet | {spec: {podManagementPolicy: Foo, selector: {matchLabels: {a: b}}, template: {metadata: \
       {labels: {a: b}}, spec: {containers: [{name: c, image: i, volumeMounts: [{name: data, mountPath: /d}]}]}}, \
       volumeClaimTemplates: [{metadata: {name: data}}]}} | spec.podManagementPolicy: Invalid value: "Foo": must be \
@@ -65,18 +65,18 @@ final class KindRulesTest {
 
   @ParameterizedTest(name = "{0} {1}")
   @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-      cl PersistentVolume | {spec: {accessModes: [ReadWriteOnce]}} | spec.capacity: Required value;spec: Required \
-      value: must specify a volume type
+      cl PersistentVolume | {spec: {accessModes: [ReadWriteOnce]}} | spec.capacity: Required value;spec.capacity: \
+      Unsupported value: null: supported values: "storage";spec: Required value: must specify a volume type
       ns PersistentVolumeClaim | {spec: {accessModes: [Foo], resources: {requests: {storage: 0}}}} | spec.accessModes: \
       Unsupported value: "Foo": supported values: "ReadOnlyMany", "ReadWriteMany", "ReadWriteOnce", \
-      "ReadWriteOncePod";spec.resources.requests[storage]: Invalid value: "0": must be greater than zero
+      "ReadWriteOncePod";spec.resources[storage]: Invalid value: "0": must be greater than zero
       cl storage.k8s.io/StorageClass | {reclaimPolicy: Foo} | provisioner: Required value;reclaimPolicy: Unsupported \
       value: "Foo": supported values: "Delete", "Retain"
       cl Node | {spec: {taints: [{key: a, effect: Foo}]}} | metadata.taints[0].effect: Unsupported value: "Foo": \
       supported values: "NoSchedule", "PreferNoSchedule", "NoExecute"
       ns LimitRange | {spec: {limits: [{type: Container, min: {cpu: 2}, max: {cpu: 1}}]}} | spec.limits[0].min[cpu]: \
       Invalid value: "2": min value 2 is greater than max value 1;spec.limits[0].defaultRequest[cpu]: Invalid value: \
-      "1": min value 2 is greater than default request value 1;spec.limits[0].default[cpu]: Invalid value: "1": min \
+      "1": min value 2 is greater than default request value 1;spec.limits[0].default[cpu]: Invalid value: "2": min \
       value 2 is greater than default value 1
       ns ResourceQuota | {spec: {hard: {foo: 1}, scopes: [BestEffort, NotBestEffort]}} | spec.hard[foo]: Invalid \
       value: "foo": must be a standard resource type or fully qualified;spec.hard[foo]: Invalid value: "foo": must be \
@@ -114,7 +114,7 @@ final class KindRulesTest {
       "a": must be a fully qualified domain and path of the form 'example.com/signer-name'
       cl admissionregistration.k8s.io/ValidatingWebhookConfiguration | {webhooks: [{name: a.b.c, sideEffects: None, \
       admissionReviewVersions: [v1], clientConfig: {url: 'http://a'}}]} | webhooks[0].clientConfig.url: Invalid value: \
-      "http://a": 'https' is the only allowed URL scheme; desired format: https://host[/path]
+      "http": 'https' is the only allowed URL scheme; desired format: https://host[/path]
       cl apiregistration.k8s.io/APIService | {metadata: {name: v1.a}, spec: {group: a.b, version: v1, \
       groupPriorityMinimum: 1, versionPriority: 1}} | metadata.name: Invalid value: "v1.a": must be \
       `spec.version+"."+spec.group`: "v1.a.b"
@@ -140,7 +140,7 @@ final class KindRulesTest {
       cl rbac.authorization.k8s.io/ClusterRoleBinding | {roleRef: {kind: ClusterRole, name: a}} | {roleRef: {kind: \
       ClusterRole, name: b}} | roleRef: Invalid value: {"apiGroup":"rbac.authorization.k8s.io","kind":"ClusterRole",\
       "name":"b"}: cannot change roleRef
-      cl scheduling.k8s.io/PriorityClass | {value: 1} | {value: 2} | Value: Forbidden: may not be changed in an update.
+      cl scheduling.k8s.io/PriorityClass | {value: 1} | {value: 2} | value: Forbidden: may not be changed in an update.
       cl node.k8s.io/RuntimeClass | {handler: a} | {handler: b} | handler: Invalid value: "b": field is immutable
       cl Node | {spec: {podCIDRs: [10.0.0.0/24]}} | {spec: {podCIDRs: [10.0.1.0/24]}} | spec.podCIDRs: Forbidden: node \
       updates may not change podCIDR except from "" to valid

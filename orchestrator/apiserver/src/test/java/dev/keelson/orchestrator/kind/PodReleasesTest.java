@@ -195,13 +195,12 @@ final class PodReleasesTest {
   }
 
   @Test
-  void errors_of_volumes_are_those_of_kubernetes_since_1_33() {
+  void errors_of_volumes_are_those_of_kubernetes_in_every_release() {
     var pod = LATEST.created("volumes: [{name: v, emptyDir: {}, downwardAPI: {}}],"
         + " containers: [{volumeMounts: [{name: v, mountPath: /v}]}]");
     assertEquals("spec.volumes[0].downwarAPI: Forbidden: may not specify more than 1 volume type;"
         + "spec.containers[0].volumeMounts[0].name: Not found: \"v\"", LATEST.errors(pod));
-    assertEquals("spec.volumes[0].emptyDir: Forbidden: may not specify more than 1 volume type",
-        PodWrites.in(32).errors(pod));
+    assertEquals(LATEST.errors(pod), PodWrites.in(32).errors(pod));
   }
 
   @ParameterizedTest

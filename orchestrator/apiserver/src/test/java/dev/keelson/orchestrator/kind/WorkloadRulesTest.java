@@ -51,6 +51,21 @@ final class WorkloadRulesTest {
   }
 
   @Test
+  void an_empty_completion_mode_is_not_indexed_in_1_32() {
+    var job = """
+        spec:
+          completionMode: ''
+          backoffLimitPerIndex: 1
+          selector: {matchLabels: {a: b}}
+          template:
+            metadata: {labels: {a: b}}
+            spec: {restartPolicy: Never, containers: [{name: c, image: i}]}
+        """;
+    assertEquals("spec.backoffLimitPerIndex: Invalid value: 1: requires indexed completion mode",
+        RuleErrors.namespaced("batch", "Job").in(Release.V1_32).created(job));
+  }
+
+  @Test
   void a_large_job_must_limit_the_indexes_that_can_fail() {
     var cronJob = """
         spec:
@@ -80,6 +95,7 @@ final class WorkloadRulesTest {
   void a_deployment_needs_a_selector() {
     assertEquals("""
         spec.selector: Required value
+        spec.template.metadata.labels: Invalid value: null: `selector` does not match template `labels`
         spec.template.spec.containers: Required value""",
         DEPLOYMENTS.created("{spec: {template: {spec: {containers: []}}}}"));
     assertEquals("spec.selector: Invalid value: {}: empty selector is invalid for deployment",

@@ -28,19 +28,19 @@ import java.util.function.Function;
  */
 public final class Rules {
   private final Release release;
-  private final boolean lenient;
+  private final boolean legacyRules;
 
-  private Rules(Release release, boolean lenient) {
+  private Rules(Release release, boolean legacyRules) {
     this.release = release;
-    this.lenient = lenient;
+    this.legacyRules = legacyRules;
   }
 
   public static Rules of(Release release) {
     return new Rules(release, false);
   }
 
-  /** Without the checks that earlier versions of Keelson lacked. */
-  public Rules lenient() {
+  /** Returns rules that accept what Keelson 0.0.2 accepted. See {@link FieldValue#legacyRules}. */
+  public Rules withLegacyRules() {
     return new Rules(release, true);
   }
 
@@ -52,14 +52,14 @@ public final class Rules {
       rules.check().on(value);
     }
     if (errors.isEmpty()) {
-      var names = value.exact() && rules.has(MetadataRule.HOST_NAME) ? NameRule.LABEL : names(rules);
+      var names = !value.legacyRules() && rules.has(MetadataRule.HOST_NAME) ? NameRule.LABEL : names(rules);
       Metadata.created(Metadata.of(value), names, namespaced);
       finalizers(rules, value);
     }
     if (!rules.has(MetadataRule.CHECKED_LAST)) {
       rules.check().on(value);
     }
-    if (value.exact() && rules.has(MetadataRule.NAME_CHECKED_LAST) && !errors.stream().allMatch(Rules::isInvalidName)) {
+    if (rules.has(MetadataRule.NAME_CHECKED_LAST) && !errors.stream().allMatch(Rules::isInvalidName)) {
       errors.removeIf(Rules::isInvalidName);
     }
     return errors;
@@ -67,7 +67,7 @@ public final class Rules {
 
   private void changedPrefix(KindRules<?> rules, FieldValue now, FieldValue before) {
     var prefix = Metadata.of(now).generateName();
-    if (now.exact() && !prefix.blank() && !prefix.sameAs(Metadata.of(before).generateName())
+    if (!now.legacyRules() && !prefix.blank() && !prefix.sameAs(Metadata.of(before).generateName())
         && rules.has(MetadataRule.PREFIX_RECHECKED)) {
       prefix.invalid(names(rules).prefixProblems(prefix.text()));
     }
@@ -89,7 +89,7 @@ public final class Rules {
   /** Of an object whose status is to be written; the rest has been taken from the old one. */
   public <F extends FieldValue> List<FieldError> status(KindRules<F> rules, ObjectNode object, ObjectNode old) {
     return changed(rules.cursor(), object, old, (now, before) -> {
-      if (now.exact() && !rules.has(MetadataRule.STATUS_IGNORES_FINALIZERS)) {
+      if (!now.legacyRules() && !rules.has(MetadataRule.STATUS_IGNORES_FINALIZERS)) {
         finalizers(rules, now);
       }
       if (rules.has(MetadataRule.STATUS_RECHECKS_PREFIX)) {
@@ -168,7 +168,7 @@ public final class Rules {
       return errors;
     }
     var stored = new HashSet<>(errors(cursor, old, old, change));
-    if (!stored.isEmpty() && lenient().errors(cursor, object, old, change).isEmpty()) {
+    if (!stored.isEmpty() && withLegacyRules().errors(cursor, object, old, change).isEmpty()) {
       return List.of();
     }
     // A full list may hide new errors behind the old ones.
@@ -180,7 +180,7 @@ public final class Rules {
 
   private FieldValue value(JsonNode object, List<FieldError> errors) {
     var value = FieldValue.of(object, errors, release);
-    return lenient ? value.lenient() : value;
+    return legacyRules ? value.withLegacyRules() : value;
   }
 
   private <F extends FieldValue> List<FieldError> errors(

@@ -8,9 +8,9 @@ import java.util.Set;
 /** Writes the cursor of a struct, with which validation reads it. The model's {@code FieldValue} describes cursors. */
 final class CursorSource {
   /** The methods without parameters that every cursor has. A field with such a name gets the suffix "Field". */
-  private static final Set<String> TAKEN = Set.of("blank", "duplicate", "entries", "errorCount", "exact", "fieldName",
-      "flag", "items", "keys", "lenient", "node", "notFound", "number", "orEmptyMap", "orZero", "path", "present",
-      "release", "size", "text", "view");
+  private static final Set<String> TAKEN = Set.of("blank", "duplicate", "entries", "errorCount", "fieldName", "flag",
+      "items", "keys", "legacyRules", "node", "notFound", "number", "orEmptyMap", "orZero", "path", "present",
+      "release", "size", "text", "view", "withLegacyRules");
 
   private CursorSource() {}
 
@@ -32,7 +32,7 @@ final class CursorSource {
           private %1$s(JsonNode node, FieldValue place) { super(node, place); }
           public static %1$s of(FieldValue value) { return new %1$s(value.node(), value); }
           @Override public %1$s with(JsonNode value) { return new %1$s(value, this); }
-          @Override public %1$s shownAs(FieldValue place) { return exact() ? new %1$s(node(), place) : this; }
+          @Override public %1$s shownAs(FieldValue place) { return new %1$s(node(), place); }
           public %2$s view() { return %2$s.of(node()); }
 
         """.formatted(name(struct), struct.javaPackage() + "." + struct.name()));

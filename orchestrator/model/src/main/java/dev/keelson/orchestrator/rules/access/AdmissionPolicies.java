@@ -38,7 +38,7 @@ final class AdmissionPolicies {
       Values.requiredText(spec.paramKind().apiVersion());
       Values.requiredText(spec.paramKind().kind());
     }
-    if (policy.exact()) {
+    if (!policy.legacyRules()) {
       parameterKind(spec.paramKind().apiVersion(), spec.paramKind().kind());
       auditKeys(spec.auditAnnotations(), policy.metadata().name().text());
       spec.variables().stream().map(variable -> variable.name())
@@ -55,7 +55,7 @@ final class AdmissionPolicies {
     }
     resources(match);
     Webhooks.conditionNames(spec.matchConditions());
-    if (policy.exact() && policy.kind().is("ValidatingAdmissionPolicy") && spec.validations().blank()
+    if (!policy.legacyRules() && policy.kind().is("ValidatingAdmissionPolicy") && spec.validations().blank()
         && spec.auditAnnotations().blank()) {
       Stream.of(spec.validations(), spec.auditAnnotations())
           .forEach(list -> list.required("validations or auditAnnotations must contain at least one item"));
@@ -118,7 +118,7 @@ final class AdmissionPolicies {
   private static void rule(NamedRuleWithOperationsField rule) {
     Webhooks.rule(RuleWithOperationsField.of(rule));
     var seen = new HashSet<String>();
-    for (var name : rule.exact() ? rule.resourceNames().items() : List.<FieldValue>of()) {
+    for (var name : rule.legacyRules() ? List.<FieldValue>of() : rule.resourceNames().items()) {
       name.invalid(Names.pathSegment(name.text()));
       if (!seen.add(name.text())) {
         name.duplicate();
@@ -134,7 +134,7 @@ final class AdmissionPolicies {
     } else if (!name.blank() && selector.present()) {
       List.of(name, selector).forEach(each -> each.forbidden("name and selector are mutually exclusive"));
     }
-    if (name.exact() && !name.blank()) {
+    if (!name.legacyRules() && !name.blank()) {
       name.invalid(Names.pathSegment(name.text()));
     }
     LabelSelectors.check(selector);

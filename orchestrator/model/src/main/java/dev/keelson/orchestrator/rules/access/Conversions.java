@@ -15,7 +15,7 @@ public final class Conversions {
     var strategy = conversion.strategy();
     var client = client(conversion);
     var versions = conversion.webhook().conversionReviewVersions()
-        .movedTo(conversion.misspelled("conversionReviewVersions"));
+        .shownAs(conversion.misspelled("conversionReviewVersions"));
     Values.oneOf(strategy, Set.of("None", "Webhook"));
     if (!strategy.is("Webhook")) {
       var unused = "should not be set when strategy is not set to Webhook";

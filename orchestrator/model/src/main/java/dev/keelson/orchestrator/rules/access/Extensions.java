@@ -17,14 +17,15 @@ final class Extensions {
     var spec = service.spec();
     var expected = spec.version().text() + "." + spec.group().text();
     var metadata = service.metadata();
-    for (var name : service.exact() ? List.of(metadata.generateName(), metadata.name()) : List.of(metadata.name())) {
-      if (!name.is(expected) && !(service.exact() && name.blank())) {
+    var names = service.legacyRules() ? List.of(metadata.name()) : List.of(metadata.generateName(), metadata.name());
+    for (var name : names) {
+      if (!name.is(expected) && !name.blank()) {
         name.invalid("must be `spec.version+\".\"+spec.group`: \"" + expected + "\"");
       }
     }
     if (!spec.group().blank()) {
       Values.subdomain(spec.group());
-    } else if (spec.exact() && !spec.version().is("v1")) {
+    } else if (!spec.legacyRules() && !spec.version().is("v1")) {
       spec.group().required("only v1 may have an empty group and it better be legacy kube");
     }
     spec.version().invalid(Names.oldLabel(spec.version().text()));
@@ -37,7 +38,7 @@ final class Extensions {
     }
     Values.requiredText(spec.service().namespace());
     Values.requiredText(spec.service().name());
-    if (spec.exact()) {
+    if (!spec.legacyRules()) {
       Webhooks.port(spec.service().port());
     }
     if (spec.insecureSkipTLSVerify().flag() && !spec.caBundle().blank()) {

@@ -1,6 +1,5 @@
 package dev.keelson.orchestrator.rules.access;
 
-import com.fasterxml.jackson.databind.node.TextNode;
 import dev.keelson.orchestrator.rules.check.FieldValue;
 import dev.keelson.orchestrator.rules.check.Values;
 import dev.keelson.orchestrator.rules.fields.flowcontrol.v1.FlowSchemaField;
@@ -28,19 +27,19 @@ final class Fairness {
       precedence.orZero().invalid("must be greater than or equal to 1");
     } else if (precedence.number() > PRECEDENCE_MAX) {
       precedence.invalid("must not be greater than " + PRECEDENCE_MAX);
-    } else if (schema.exact() && precedence.number() == 1 && !schema.metadata().name().is(EXEMPT)) {
+    } else if (!schema.legacyRules() && precedence.number() == 1 && !schema.metadata().name().is(EXEMPT)) {
       precedence.invalid("only the schema named 'exempt' may have matchingPrecedence 1");
     }
     var method = spec.distinguisherMethod();
     if (method.present() && !METHODS.contains(method.type().text())) {
-      method.type().unsupported(schema.exact() ? method.node() : TextNode.valueOf(method.type().text()), METHODS);
+      method.type().unsupported(method.node(), METHODS);
     }
     if (spec.priorityLevelConfiguration().name().blank()) {
       spec.priorityLevelConfiguration().name().required("must reference a priority level");
     } else {
       Values.subdomain(spec.priorityLevelConfiguration().name());
     }
-    if (schema.exact()) {
+    if (!schema.legacyRules()) {
       spec.rules().forEach(FlowRules::check);
     }
   }
@@ -48,7 +47,7 @@ final class Fairness {
   static void level(PriorityLevelConfigurationField level) {
     var spec = level.spec();
     var limited = spec.limited();
-    if (level.exact() && spec.type().is("Exempt") != level.metadata().name().is(EXEMPT)) {
+    if (!level.legacyRules() && spec.type().is("Exempt") != level.metadata().name().is(EXEMPT)) {
       spec.type().invalid("must be 'Exempt' if and only if `name` is 'exempt'");
     }
     switch (spec.type().text()) {
@@ -60,7 +59,7 @@ final class Fairness {
         percent(spec.exempt().lendablePercent());
       }
       case "Limited" -> {
-        if (level.exact() && spec.exempt().present()) {
+        if (!level.legacyRules() && spec.exempt().present()) {
           spec.exempt().forbidden("must be nil if the type is Limited");
         }
         if (limited.present()) {
@@ -87,10 +86,8 @@ final class Fairness {
     Values.notNegative(limited.nominalConcurrencyShares());
     percent(limited.lendablePercent());
     var borrowing = limited.borrowingLimitPercent();
-    if (limited.exact() && borrowing.number() < 0) {
+    if (borrowing.number() < 0) {
       borrowing.invalid("if specified, must be a non-negative integer");
-    } else {
-      Values.notNegative(borrowing);
     }
     var response = limited.limitResponse();
     var queuing = response.queuing();
@@ -108,10 +105,8 @@ final class Fairness {
             + " and handSize " + queuing.handSize().number() + " should not be greater than " + HASH_BITS);
       }
       var length = queuing.queueLengthLimit();
-      if (limited.exact() && length.number() < 1) {
+      if (length.number() < 1) {
         length.orZero().invalid("must be positive");
-      } else {
-        Values.positive(length);
       }
     } else if (!response.type().is("Reject")) {
       response.type().unsupported(Set.of("Queue", "Reject"));
@@ -122,7 +117,7 @@ final class Fairness {
 
   /** The statuses of both kinds have the same fields. */
   static void statusChanged(FieldValue object, FieldValue old) {
-    if (!object.exact()) {
+    if (object.legacyRules()) {
       return;
     }
     var types = new HashSet<String>();

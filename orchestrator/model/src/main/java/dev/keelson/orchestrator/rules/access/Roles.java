@@ -37,7 +37,7 @@ final class Roles {
     }
     for (var selector : selectors) {
       LabelSelectors.check(selector);
-      if (selector.exact() && !LabelSelectors.isValid(selector)) {
+      if (!LabelSelectors.isValid(selector)) {
         selector.invalid(NullNode.getInstance(), "invalid label selector.");
       }
     }

@@ -69,7 +69,7 @@ final class SigningRequests {
       name.invalid("must be a fully qualified domain and path of the form 'example.com/signer-name'");
       return;
     }
-    (name.exact() && !parts[0].contains(".") ? Names.label(parts[0]) : Names.subdomain(parts[0]))
+    (parts[0].contains(".") ? Names.subdomain(parts[0]) : Names.label(parts[0]))
         .forEach(problem -> name.invalid(parts[0], "validating label \"" + parts[0] + "\": " + problem));
     if (!parts[0].contains(".")) {
       name.invalid(parts[0], "should be a domain with at least two segments separated by dots");
@@ -97,7 +97,7 @@ final class SigningRequests {
     var types = new HashSet<String>();
     for (var condition : conditions) {
       var type = condition.type();
-      if (conditions.exact()) {
+      if (!conditions.legacyRules()) {
         Values.requiredText(type);
         boolean terminal = DECISIONS.contains(type.text()) || type.is("Failed");
         Values.oneOf(condition.status(), terminal ? Set.of("True") : Set.of("False", "True", "Unknown"));
@@ -115,7 +115,7 @@ final class SigningRequests {
       Values.unchanged(request.status().certificate(), old.status().certificate());
     }
     var conditions = request.status().conditions();
-    if (request.exact()) {
+    if (!request.legacyRules()) {
       var certificate = request.status().certificate();
       if (!certificate.blank() && !hasBlock(certificate, "CERTIFICATE-----")) {
         certificate.invalid("<certificate data>", "must contain at least one CERTIFICATE PEM block");

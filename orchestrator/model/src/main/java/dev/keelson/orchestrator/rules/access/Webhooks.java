@@ -39,7 +39,7 @@ final class Webhooks {
     name(webhook.name());
     if (webhook.admissionReviewVersions().blank()) {
       webhook.admissionReviewVersions().required("must specify one of v1, v1beta1");
-    } else if (webhook.exact()) {
+    } else if (!webhook.legacyRules()) {
       reviewVersions(webhook.admissionReviewVersions());
     }
     conditionNames(webhook.matchConditions());
@@ -78,7 +78,7 @@ final class Webhooks {
 
   /** Of webhooks and policies. Their expressions are checked where they are compiled. */
   static void conditionNames(ListField<MatchConditionField> conditions) {
-    if (!conditions.exact()) {
+    if (conditions.legacyRules()) {
       return;
     }
     var seen = new HashSet<String>();
@@ -107,13 +107,13 @@ final class Webhooks {
   static void rule(RuleWithOperationsField rule) {
     entries(rule.apiGroups(), "API groups");
     entries(rule.apiVersions(), "API versions");
-    if (rule.exact() && !rule.resources().blank()) {
+    if (!rule.legacyRules() && !rule.resources().blank()) {
       resources(rule.resources());
     } else {
       entries(rule.resources(), "resources");
     }
     entries(rule.operations(), "operations");
-    if (rule.exact()) {
+    if (!rule.legacyRules()) {
       rule.apiVersions().forEach(Values::requiredText);
     }
     rule.operations().forEach(operation -> Values.supported(operation, OPERATIONS));
@@ -168,7 +168,7 @@ final class Webhooks {
     try {
       var uri = new URI(address.text().equals("https://") ? "https:///" : address.text().replace(" ", "%20"));
       if (!"https".equals(uri.getScheme())) {
-        address.invalid(address.exact() ? Objects.toString(uri.getScheme(), "") : address.text(),
+        address.invalid(Objects.toString(uri.getScheme(), ""),
             "'https' is the only allowed URL scheme; desired format: https://host[/path]");
       }
       if (uri.getHost() == null) {
@@ -201,7 +201,7 @@ final class Webhooks {
       path.invalid("must start with a '/'");
     }
     var segments = path.text().substring(1).replaceFirst("/$", "").split("/", -1);
-    for (int i = 0; path.exact() && i < segments.length; i++) {
+    for (int i = 0; !path.legacyRules() && i < segments.length; i++) {
       var segment = "segment[" + i + "]";
       if (segments[i].isEmpty()) {
         path.invalid(segment + " may not be empty");

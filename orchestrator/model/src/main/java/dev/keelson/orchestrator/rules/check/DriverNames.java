@@ -12,11 +12,9 @@ public final class DriverNames {
   /** Capitals are allowed. */
   public static void check(FieldValue name) {
     Values.requiredText(name);
-    if (name.exact() && name.text().length() > LENGTH_MAX) {
+    if (!name.legacyRules() && name.text().length() > LENGTH_MAX) {
       name.tooLong(LENGTH_MAX);
     }
-    if (name.exact() || !name.blank()) {
-      name.invalid(Names.subdomain(name.text().toLowerCase(Locale.ROOT)));
-    }
+    name.invalid(Names.subdomain(name.text().toLowerCase(Locale.ROOT)));
   }
 }

@@ -40,28 +40,28 @@ public class FieldValue {
   private final JsonNode node;
   private final List<FieldError> errors;
   private final Release release;
-  private final boolean exact;
+  private final boolean legacyRules;
 
   record Key(String text) {}
 
   private FieldValue(
       @Nullable FieldValue parent, Object step, JsonNode node, List<FieldError> errors, Release release,
-      boolean exact) {
+      boolean legacyRules) {
     this.parent = parent;
     this.step = step;
     this.node = node;
     this.errors = errors;
     this.release = release;
-    this.exact = exact;
+    this.legacyRules = legacyRules;
   }
 
   /** A field, an item or an entry of the parent. */
   protected FieldValue(FieldValue parent, Object step) {
-    this(parent, step, parent.child(step), parent.errors, parent.release, parent.exact);
+    this(parent, step, parent.child(step), parent.errors, parent.release, parent.legacyRules);
   }
 
   protected FieldValue(JsonNode node, FieldValue place) {
-    this(place.parent, place.step, node, place.errors, place.release, place.exact);
+    this(place.parent, place.step, node, place.errors, place.release, place.legacyRules);
   }
 
   private JsonNode child(Object next) {
@@ -73,7 +73,7 @@ public class FieldValue {
 
   /** A whole object. */
   public static FieldValue of(JsonNode object, List<FieldError> errors, Release release) {
-    return new FieldValue(null, "", object, errors, release, release.atLeast(Release.V1_33));
+    return new FieldValue(null, "", object, errors, release, !release.atLeast(Release.V1_33));
   }
 
   /** For rules that are the same in every release. */
@@ -176,7 +176,7 @@ public class FieldValue {
     if (node.equals(other.node)) {
       return true;
     }
-    var shape = exact ? shape() : Optional.<Shape>empty();
+    var shape = legacyRules ? Optional.<Shape>empty() : shape();
     if (shape.isEmpty()) {
       return SemanticEquality.same(node, other.node);
     }
@@ -327,11 +327,10 @@ public class FieldValue {
     }
   }
 
-  /** Kubernetes 1.35 renamed qualified names. Keelson has always used the new term for 1.32. */
+  /** Kubernetes 1.35 renamed qualified names. */
   private FieldError worded(FieldError error) {
-    return exact() && !release.atLeast(Release.V1_35)
-        ? new FieldError(error.path(), error.reason(), error.body().replace("a valid label key ", "a qualified name "))
-        : error;
+    return release.atLeast(Release.V1_35) ? error
+        : new FieldError(error.path(), error.reason(), error.body().replace("a valid label key ", "a qualified name "));
   }
 
   private JsonNode shown() {
@@ -339,28 +338,29 @@ public class FieldValue {
   }
 
   /**
-   * Whether Kubernetes' answers are matched in every detail. For 1.32, those of earlier versions of Keelson stay. Every
-   * check that those versions lacked must depend on this, so that {@link #lenient} accepts what they have stored.
+   * Whether validation accepts and refuses what Keelson 0.0.2 did. This is true when 1.32 is emulated, and after {@link
+   * #withLegacyRules}. Every check that 0.0.2 lacked must be skipped then, so that the objects it stored stay valid.
+   * Do not use this to choose an error's wording, type, path or order, which always follow Kubernetes.
    */
-  public boolean exact() {
-    return exact;
+  public boolean legacyRules() {
+    return legacyRules;
   }
 
-  /** The same value without the checks that earlier versions of Keelson lacked. The release's features stay on. */
-  public FieldValue lenient() {
-    return new FieldValue(parent, step, node, errors, release, false);
+  /** Returns the same value with {@link #legacyRules} set. The release's features stay on. */
+  public FieldValue withLegacyRules() {
+    return new FieldValue(parent, step, node, errors, release, true);
   }
 
   /** Runs a check without reporting its errors. */
   public boolean passes(Check<FieldValue> check) {
     var found = new ArrayList<FieldError>();
-    check.on(new FieldValue(parent, step, node, found, release, exact));
+    check.on(new FieldValue(parent, step, node, found, release, legacyRules));
     return found.isEmpty();
   }
 
   /** The same value under another name, for the paths that Kubernetes misspells. */
   public FieldValue shownAs(FieldValue place) {
-    return exact() ? place.with(node) : this;
+    return place.with(node);
   }
 
   /** A number that is absent is shown as 0. */

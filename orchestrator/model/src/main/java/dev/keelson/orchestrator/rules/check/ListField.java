@@ -40,11 +40,6 @@ public final class ListField<F extends FieldValue> extends FieldValue implements
 
   @Override
   public ListField<F> shownAs(FieldValue place) {
-    return exact() ? movedTo(place) : this;
-  }
-
-  /** Like {@link #shownAs}, but whether or not the rules are {@link #exact}. */
-  public ListField<F> movedTo(FieldValue place) {
     return new ListField<>(node(), place, item);
   }
 

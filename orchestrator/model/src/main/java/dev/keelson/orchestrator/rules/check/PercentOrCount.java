@@ -8,18 +8,14 @@ public final class PercentOrCount {
 
   public static void check(FieldValue part) {
     if (part.node().isTextual()) {
-      if (part.exact()) {
-        part.invalid(Identifiers.percentage(part.text()));
-      } else if (!Identifiers.percentage(part.text()).isEmpty()) {
-        part.invalid("must be an integer or percentage (e.g '5%%')");
-      }
+      part.invalid(Identifiers.percentage(part.text()));
     } else {
       Values.notNegative(part);
     }
   }
 
   public static boolean isZero(FieldValue part) {
-    if (part.node().isTextual() && (percent(part) >= 0 || !part.exact())) {
+    if (part.node().isTextual() && percent(part) >= 0) {
       return percent(part) == 0;
     }
     return part.number() == 0;

@@ -6,10 +6,10 @@ import dev.keelson.orchestrator.release.Release;
 import java.util.ArrayList;
 
 /** Formats values for error messages as Go does, with the keys of maps sorted. */
-public final class ValueText {
+final class ValueText {
   private ValueText() {}
 
-  public static JsonNode sorted(JsonNode value, Release release) {
+  static JsonNode sorted(JsonNode value, Release release) {
     if (value.isArray()) {
       var items = JsonNodeFactory.instance.arrayNode(value.size());
       value.forEach(item -> items.add(sorted(item, release)));

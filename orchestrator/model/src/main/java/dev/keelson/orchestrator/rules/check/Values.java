@@ -19,14 +19,13 @@ public final class Values {
 
   public static void unchanged(FieldValue value, FieldValue old, String detail) {
     if (!value.sameAs(old)) {
-      (old.node().isContainerNode() || (old.node().isNumber() && value.exact()) ? value.orEmptyMap() : value)
-          .invalid(detail);
+      (old.node().isContainerNode() || old.node().isNumber() ? value.orEmptyMap() : value).invalid(detail);
     }
   }
 
   /** Whether an optional map has appeared, even an empty one. Few rules count that as a change. */
   public static boolean added(FieldValue map, FieldValue old) {
-    return map.exact() && map.node().isObject() && !old.present();
+    return !map.legacyRules() && map.node().isObject() && !old.present();
   }
 
   /** Compares each field with that of the old struct. */
@@ -83,7 +82,7 @@ public final class Values {
 
   /** An empty text only survives decoding in an optional field, where Kubernetes refuses it. */
   public static void supportedIfPresent(FieldValue text, Collection<String> values) {
-    if (!text.blank() || (text.present() && text.exact())) {
+    if (!text.blank() || (text.present() && !text.legacyRules())) {
       supported(text, values);
     }
   }

@@ -82,12 +82,12 @@ final class LimitRanges {
     wrongWhenMore(min, request, request, "min value", "default request value");
     wrongWhenMore(request, max, request, "default request value", "max value");
     wrongWhenMore(request, initial, request, "default request value", "default limit value");
-    wrongWhenMore(min, initial, limit.exact() ? min.shownAs(initial) : initial, "min value", "default value");
-    wrongWhenMore(initial, max, limit.exact() ? max.shownAs(initial) : initial, "default value", "max value");
+    wrongWhenMore(min, initial, min.shownAs(initial), "min value", "default value");
+    wrongWhenMore(initial, max, max.shownAs(initial), "default value", "max value");
     var ratio = limit.maxLimitRequestRatio().key(name);
     Amounts.of(ratio).filter(amount -> amount.amount().compareTo(BigDecimal.ONE) < 0)
         .ifPresent(amount -> ratio.invalid("ratio " + ratio.text() + " is less than 1"));
-    if (limit.exact() && Stream.of(min, max, ratio).allMatch(FieldValue::present)) {
+    if (!limit.legacyRules() && Stream.of(min, max, ratio).allMatch(FieldValue::present)) {
       double widest = thousandths(max) / thousandths(min);
       if (thousandths(ratio) / 1000 > widest) {
         ratio.invalid(String.format(Locale.ROOT, "ratio %s is greater than max/min = %f", ratio.text(), widest));

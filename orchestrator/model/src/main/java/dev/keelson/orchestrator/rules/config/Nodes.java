@@ -24,20 +24,20 @@ final class Nodes {
   static void created(NodeField node) {
     check(node);
     var swap = node.status().nodeInfo().swap().capacity();
-    if (node.exact() && swap.present()) {
+    if (!node.legacyRules() && swap.present()) {
       Values.positive(swap.shownAs(node.metadata().misspelled("nodeSwapStatus").misspelled("capacity")));
     }
   }
 
   static void check(NodeField node) {
     // Kubernetes reports errors of taints under metadata.
-    taints(node.spec().taints().movedTo(node.metadata().misspelled("taints")));
+    taints(node.spec().taints().shownAs(node.metadata().misspelled("taints")));
     for (var amounts : List.of(node.status().capacity(), node.status().allocatable())) {
       amounts.keys().forEach(name -> Amounts.amount(name, amounts.dottedKey(name)));
     }
     var networks = node.spec().podCIDRs();
     networks.forEach(Addresses::network);
-    if (!node.exact()) {
+    if (node.legacyRules()) {
       Values.unique(networks);
     } else if (networks.size() > 2 || (networks.size() == 2 && !isDualStack(networks))) {
       networks.invalid("may specify no more than one CIDR for each IP family");
@@ -77,7 +77,7 @@ final class Nodes {
     if (!before.providerID().blank() && !spec.providerID().is(before.providerID().text())) {
       spec.providerID().forbidden("node updates may not change providerID except from \"\" to valid");
     }
-    if (node.exact() && !spec.externalID().is(before.externalID().text())) {
+    if (!node.legacyRules() && !spec.externalID().is(before.externalID().text())) {
       spec.externalID().forbidden("may not be updated");
     }
     var addresses = new HashSet<String>();

@@ -37,8 +37,7 @@ final class Quotas {
     expressions.forEach(expression -> expression(expression, expressions));
     expressions.forEach(expression -> applied(expression.scopeName().text(), spec.hard(),
         expressions.with(spec.scopeSelector().node())));
-    opposites(scopes.exact() ? expressions : scopes,
-        expressions.stream().map(expression -> expression.scopeName().text()).toList());
+    opposites(expressions, expressions.stream().map(expression -> expression.scopeName().text()).toList());
     amounts(quota.status().hard());
     amounts(quota.status().used());
   }
@@ -59,7 +58,8 @@ final class Quotas {
       case "VolumeAttributesClass" -> OF_CLAIMS::contains;
       default -> _ -> true;
     };
-    Predicate<String> hugePages = name -> hard.exact() && Amounts.isHugePages(name.replaceFirst("^requests\\.", ""));
+    Predicate<String> hugePages =
+        name -> !hard.legacyRules() && Amounts.isHugePages(name.replaceFirst("^requests\\.", ""));
     hard.keys().stream().filter(hugePages.or(Amounts::isStandardOfQuotas)).filter(fits.negate())
         .forEach(name -> scopeField.invalid("unsupported scope applied to resource"));
   }

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.keelson.orchestrator.release.Release;
 import dev.keelson.orchestrator.rules.check.FieldValue;
 import dev.keelson.orchestrator.rules.check.ListField;
-import dev.keelson.orchestrator.rules.check.ValueText;
 import dev.keelson.orchestrator.rules.check.Values;
 import dev.keelson.orchestrator.rules.fields.meta.v1.ManagedFieldsEntryField;
 import dev.keelson.orchestrator.rules.fields.meta.v1.ObjectMetaField;
@@ -88,7 +87,7 @@ public final class Metadata {
     Values.unchangedFields(old, metadata.name(), metadata.namespace(), metadata.uid(), metadata.creationTimestamp(),
         metadata.deletionTimestamp(), metadata.deletionGracePeriodSeconds());
     var prefix = metadata.generateName();
-    if (metadata.exact() && !prefix.blank()) {
+    if (!metadata.legacyRules() && !prefix.blank()) {
       prefix.invalid(NameRule.PATH_SEGMENT.prefixProblems(prefix.text()));
     }
     common(metadata);
@@ -140,7 +139,7 @@ public final class Metadata {
       }
       var name = owner.kind().text() + "/" + owner.name().text();
       if (owner.controller().flag() && !controller.isEmpty()) {
-        owners.invalid(owners.exact() ? owners.node() : ValueText.sorted(owners.node(), owners.release()),
+        owners.invalid(owners.node(),
             "Only one reference can have Controller set to true. Found \"true\" in references for " + controller
                 + " and " + name);
       } else if (owner.controller().flag()) {

@@ -9,7 +9,6 @@ import dev.keelson.orchestrator.rules.fields.core.v1.ServiceSpecField;
 import dev.keelson.orchestrator.value.IpSyntax;
 import java.util.List;
 import java.util.Set;
-import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 /** Validates the cluster IPs and IP families of a Service. */
@@ -31,10 +30,9 @@ final class ClusterIps {
     }
     var first = spec.clusterIP();
     if (!addresses.blank() && first.blank()) {
-      Consumer<String> error = spec.exact() ? addresses::invalid : addresses::forbidden;
-      error.accept("must be empty when `clusterIP` is not specified");
+      addresses.invalid("must be empty when `clusterIP` is not specified");
     } else if (!addresses.blank() && !addresses.at(0).is(first.text())) {
-      (spec.exact() ? addresses : addresses.at(0)).invalid("first value must match `clusterIP`");
+      addresses.invalid("first value must match `clusterIP`");
     }
     families.forEach(family -> Values.supported(family, FAMILIES));
     Values.unique(families);
@@ -45,13 +43,13 @@ final class ClusterIps {
       if (wasHeadless && i > 0 && address.is("None")) {
         continue; // refused as a whole; Kubernetes does not check the syntax of a value that the old Service has
       }
-      if (!address.is("None") || (i > 0 && spec.exact())) {
+      if (!address.is("None") || i > 0) {
         Addresses.ip(address);
       } else if (list.size() > 1) {
-        (spec.exact() ? addresses : address).invalid("'None' must be the first and only value");
+        addresses.invalid("'None' must be the first and only value");
       }
     }
-    if (!spec.exact() || IntStream.range(0, list.size()).allMatch(i ->
+    if (IntStream.range(0, list.size()).allMatch(i ->
         IpSyntax.parse(list.get(i).text()).isPresent() || (wasHeadless && i > 0 && list.get(i).is("None")))) {
       family(addresses, families);
     }
@@ -61,14 +59,13 @@ final class ClusterIps {
   }
 
   private static void family(ListField<FieldValue> addresses, FieldValue families) {
-    if (addresses.exact() && addresses.size() > 1 && (addresses.stream().anyMatch(address -> address.is("None"))
+    if (!addresses.legacyRules() && addresses.size() > 1 && (addresses.stream().anyMatch(address -> address.is("None"))
         || addresses.stream().map(address -> IpSyntax.isV6(address.text())).distinct().count() == 1)) {
       addresses.invalid("may specify no more than one IP for each IP family");
     }
     for (var i = 0; i < Math.min(addresses.size(), families.size()); i++) {
       var address = addresses.at(i);
-      if (IpSyntax.parse(address.text()).isPresent()
-          && (!addresses.exact() || FAMILIES.contains(families.at(i).text()))
+      if (IpSyntax.parse(address.text()).isPresent() && FAMILIES.contains(families.at(i).text())
           && IpSyntax.isV6(address.text()) != families.at(i).is("IPv6")) {
         address.invalid("expected an " + families.at(i).text() + " value as indicated by `ipFamilies[" + i + "]`");
       }
@@ -78,7 +75,7 @@ final class ClusterIps {
   static void changed(ServiceSpecField spec, ServiceSpecField before) {
     addresses(spec, before);
     // A headless Service has no address that a family would have to match.
-    if (!spec.exact() || !(Services.headless(spec) || Services.headless(before))) {
+    if (spec.legacyRules() || !(Services.headless(spec) || Services.headless(before))) {
       families(spec, before);
     }
   }

@@ -130,7 +130,7 @@ final class Endpoints {
   private static void domainName(FieldValue address) {
     var name = address.text().replaceFirst("\\.\\z", "");
     var problems = Names.subdomain(name);
-    if (!address.exact()) {
+    if (address.legacyRules()) {
       Values.subdomain(address);
     } else if (address.blank()) {
       address.required("");
@@ -169,7 +169,7 @@ final class Endpoints {
 
   static void sliceChanged(EndpointSliceField slice, EndpointSliceField old) {
     // The endpoints are not held against a type that cannot change anyway.
-    boolean same = slice.exact() && slice.endpoints().node().equals(old.endpoints().node());
+    boolean same = slice.endpoints().node().equals(old.endpoints().node());
     slice(slice, (same ? old : slice).addressType().text());
     Values.unchanged(slice.addressType(), old.addressType());
   }

@@ -41,8 +41,7 @@ final class Ingresses {
   static void check(IngressField ingress) {
     var spec = ingress.spec();
     if (spec.rules().blank() && !spec.defaultBackend().present()) {
-      var shown = spec.exact() ? spec.with(spec.rules().orEmptyMap().node()) : spec;
-      shown.invalid("either `defaultBackend` or `rules` must be specified");
+      spec.with(spec.rules().orEmptyMap().node()).invalid("either `defaultBackend` or `rules` must be specified");
     }
     if (spec.defaultBackend().present()) {
       backend(spec.defaultBackend());
@@ -79,11 +78,8 @@ final class Ingresses {
   private static void path(HTTPIngressPathField place) {
     var path = place.pathField();
     var type = place.pathType();
-    if (place.exact() ? !type.present() : type.blank()) {
+    if (!type.present()) {
       type.required("pathType must be specified");
-      if (!place.exact()) {
-        backend(place.backend());
-      }
       return;
     }
     switch (type.text()) {
@@ -136,7 +132,7 @@ final class Ingresses {
     }
     for (var part : List.of(reference.kind(), reference.name())) {
       Values.requiredText(part);
-      if (reference.exact()) {
+      if (!reference.legacyRules()) {
         part.invalid(Names.pathSegment(part.text()));
       }
     }
@@ -165,7 +161,7 @@ final class Ingresses {
   }
 
   static void statusChanged(IngressField ingress, IngressField old) {
-    if (ingress.exact()) {
+    if (!ingress.legacyRules()) {
       ingress.status().loadBalancer().ingress().forEach(entry -> Services.balancerEntry(entry.ip(), entry.hostname()));
     }
   }
@@ -185,7 +181,7 @@ final class Ingresses {
 
   private static void scope(FieldValue scope, FieldValue namespace) {
     Values.supported(scope, Set.of("Cluster", "Namespace"));
-    if (scope.is("Namespace") && scope.exact() && namespace.present()) {
+    if (scope.is("Namespace") && !scope.legacyRules() && namespace.present()) {
       Values.label(namespace);
     } else if (scope.is("Namespace") && namespace.blank()) {
       namespace.required("`parameters.scope` is set to 'Namespace'");

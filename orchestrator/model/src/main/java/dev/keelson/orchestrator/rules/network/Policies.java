@@ -40,7 +40,7 @@ final class Policies {
   }
 
   private static void port(NetworkPolicyPortField port) {
-    Values.supportedIfPresent(port.protocol(), port.exact() ? List.of("TCP", "UDP", "SCTP") : Ports.PROTOCOLS);
+    Values.supportedIfPresent(port.protocol(), List.of("TCP", "UDP", "SCTP"));
     var number = port.port();
     var end = port.endPort();
     if (number.present()) {
@@ -57,11 +57,9 @@ final class Policies {
       number.required("must be specified when `endPort` is specified");
     } else if (number.node().isTextual()) {
       end.invalid("may not be specified when `port` is non-numeric");
-      if (port.exact()) {
-        return;
-      }
+      return;
     } else if (end.number() < number.number()) {
-      (port.exact() ? end.with(number.node()) : end).invalid("must be greater than or equal to `port`");
+      end.with(number.node()).invalid("must be greater than or equal to `port`");
     }
     Values.portNumber(end);
   }
@@ -88,13 +86,12 @@ final class Policies {
     }
     var problems = IpSyntax.network(network.text());
     network.invalid(problems);
-    if (!problems.isEmpty() && block.exact()) {
+    if (!problems.isEmpty()) {
       return;
     }
     for (var part : block.except()) {
       Addresses.network(part);
-      var right = problems.isEmpty() && IpSyntax.network(part.text()).isEmpty();
-      if (right && !IpSyntax.contains(network.text(), part.text())) {
+      if (IpSyntax.network(part.text()).isEmpty() && !IpSyntax.contains(network.text(), part.text())) {
         part.invalid("must be a strict subset of `cidr`");
       }
     }

@@ -36,7 +36,7 @@ final class ServiceAddresses {
   static void addressChanged(IPAddressField address, IPAddressField old) {
     Values.unchanged(address.spec().parentRef(), old.spec().parentRef());
     var prefix = address.metadata().generateName();
-    if (address.exact() && !prefix.blank()) {
+    if (!address.legacyRules() && !prefix.blank()) {
       Addresses.ip(prefix);
     }
   }
@@ -53,7 +53,7 @@ final class ServiceAddresses {
     } else if (networks.size() > NETWORKS_MAX) {
       // Kubernetes shows its internal struct.
       var spec = JsonNodeFactory.instance.objectNode().set("CIDRs", networks.node());
-      (object.exact() ? networks.with(spec) : networks).invalid("may only hold up to 2 values");
+      networks.with(spec).invalid("may only hold up to 2 values");
     } else {
       networks.stream().skip(stored).forEach(ServiceAddresses::network);
       boolean comparable = !object.enabled(Feature.MULTI_CIDR_SERVICE_ALLOCATOR)

@@ -60,7 +60,7 @@ final class Services {
       return;
     }
     for (var field : List.of(spec.clusterIPs(), spec.ipFamilies(), spec.ipFamilyPolicy())) {
-      if (!field.blank() || (spec.exact() && field.node().isTextual())) {
+      if (!field.blank() || (!spec.legacyRules() && field.node().isTextual())) {
         field.forbidden("may not be set for ExternalName services");
       }
     }
@@ -96,7 +96,7 @@ final class Services {
     var isBalancer = spec.type().is("LoadBalancer");
     var ranges = spec.loadBalancerSourceRanges();
     if (!ranges.blank()) {
-      var shown = ranges.movedTo(spec.misspelled("LoadBalancerSourceRanges"));
+      var shown = ranges.shownAs(spec.misspelled("LoadBalancerSourceRanges"));
       if (!isBalancer) {
         shown.forbidden("may only be used when `type` is 'LoadBalancer'");
       }
@@ -172,12 +172,15 @@ final class Services {
     }
     for (var item : ingress) {
       balancerEntry(item.ip(), item.hostname());
+      if (item.legacyRules()) {
+        continue;
+      }
       var mode = item.ipMode();
-      if (item.exact() && mode.present() && item.ip().blank()) {
+      if (mode.present() && item.ip().blank()) {
         mode.forbidden("may not be specified when `ip` is not set");
-      } else if (item.exact() && !mode.present() && !item.ip().blank()) {
+      } else if (!mode.present() && !item.ip().blank()) {
         mode.required("must be specified when `ip` is set");
-      } else if (item.exact()) {
+      } else {
         Values.supportedIfPresent(mode, Set.of("Proxy", "VIP"));
       }
     }

@@ -15,7 +15,7 @@ public final class StrictAddresses {
 
   /** The old object is missing at creation. */
   public static void check(String kind, FieldValue object, FieldValue old) {
-    boolean strict = object.exact() && object.enabled(Feature.STRICT_IP_CIDR_VALIDATION);
+    boolean strict = !object.legacyRules() && object.enabled(Feature.STRICT_IP_CIDR_VALIDATION);
     if (kind.equals("EndpointSlice") && EndpointSliceField.of(object).addressType().is("IPv6")) {
       if (object.release().atLeast(Release.V1_33)) {
         ratchet(each -> AddressFields.addresses(kind, each), object, old, IpForms::nonCanonicalAddress);

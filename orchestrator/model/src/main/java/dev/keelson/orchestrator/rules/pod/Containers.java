@@ -85,7 +85,7 @@ final class Containers {
   }
 
   private static void notRestartedByResize(ContainerField container) {
-    if (container.exact() && container.enabled(Feature.IN_PLACE_POD_VERTICAL_SCALING_INIT_CONTAINERS)) {
+    if (!container.legacyRules() && container.enabled(Feature.IN_PLACE_POD_VERTICAL_SCALING_INIT_CONTAINERS)) {
       container.resizePolicy().stream().map(each -> each.restartPolicy())
           .filter(policy -> policy.is("RestartContainer"))
           .forEach(policy -> policy.invalid("must not be set to 'RestartContainer' for non-sidecar initContainers"));
@@ -109,7 +109,7 @@ final class Containers {
               container.startupProbe(), container.lifecycle(), container.restartPolicy(),
               container.restartPolicyRules(), container.resizePolicy())
           .filter(field -> !field.blank()
-              || (spec.exact() && field.fieldName().equals(Container.LIFECYCLE_FIELD) && field.present()))
+              || (!spec.legacyRules() && field.fieldName().equals(Container.LIFECYCLE_FIELD) && field.present()))
           .forEach(Containers::notHere);
       for (var mount : container.volumeMounts()) {
         Stream.of(mount.subPath(), mount.subPathExpr()).filter(path -> !path.blank()).forEach(Containers::notHere);

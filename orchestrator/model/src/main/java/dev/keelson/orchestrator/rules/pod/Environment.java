@@ -76,11 +76,11 @@ final class Environment {
       reference.apiVersion().required("");
     } else if (path.blank()) {
       path.required("");
-    } else if (!reference.apiVersion().is("v1") && reference.exact()) {
+    } else if (!reference.apiVersion().is("v1") && !reference.legacyRules()) {
       path.invalid("error converting fieldPath: unsupported pod version: " + reference.apiVersion().text());
     } else if (path.text().endsWith("']") && path.text().contains("['")) {
       subscript(reference, path.text());
-    } else if (path.is("spec.host") && path.exact()) { // the old name
+    } else if (path.is("spec.host") && !path.legacyRules()) { // the old name
       Values.supported(path.with(TextNode.valueOf("spec.nodeName")), fields);
     } else if (!fields.contains(path.text())) {
       path.unsupported(fields);
@@ -119,7 +119,7 @@ final class Environment {
       if (!divisor.is("1") && !divisor.is("1m")) {
         divisor.invalid(resource, "only divisor's values 1m and 1 are supported with the cpu resource");
       }
-    } else if (divisor.exact() && isKnown(resource) && !DIVISORS_OF_BYTES.contains(divisor.text())) {
+    } else if (!divisor.legacyRules() && isKnown(resource) && !DIVISORS_OF_BYTES.contains(divisor.text())) {
       var name = switch (resource.substring(resource.indexOf('.') + 1)) {
         case "memory" -> "memory";
         case "ephemeral-storage" -> "local ephemeral storage";

@@ -24,7 +24,7 @@ public final class InTreeVolumes {
   private InTreeVolumes() {}
 
   static void check(String type, VolumeField volume) {
-    if (!volume.exact()) {
+    if (volume.legacyRules()) {
       return;
     }
     switch (type) {
@@ -100,7 +100,7 @@ public final class InTreeVolumes {
 
   /** A volume with its own initiator gets an interface that is named after the volume and the portal. */
   public static void iscsiInterface(ISCSIVolumeSourceField source, String volumeName, FieldValue reported) {
-    if (source.exact() && source.initiatorName().present()
+    if (!source.legacyRules() && source.initiatorName().present()
         && (volumeName + ":" + source.targetPortal().text()).length() > INTERFACE_LENGTH_MAX) {
       reported.invalid("Total length of <volume name>:<iscsi.targetPortal> must be under 64 characters if"
           + " iscsi.initiatorName is specified.");

@@ -31,7 +31,7 @@ final class LabelKeys {
     for (var constraint : spec.topologySpreadConstraints()) {
       if (!spec.enabled(Feature.SPREAD_SELECTOR_MERGE)) {
         unmerged(constraint);
-      } else if (spec.exact()) {
+      } else if (!spec.legacyRules()) {
         merged(PodAffinityTermField.of(constraint)); // like a term without mismatchLabelKeys
       } else {
         // A key that is listed twice is now in the selector twice.
@@ -81,9 +81,7 @@ final class LabelKeys {
   private static void names(ListField<FieldValue> keys, LabelSelectorField selector) {
     if (!keys.blank() && !selector.present()) {
       keys.forbidden("must not be specified when labelSelector is not set");
-      if (keys.exact()) {
-        return;
-      }
+      return;
     }
     keys.forEach(Values::qualifiedName);
   }

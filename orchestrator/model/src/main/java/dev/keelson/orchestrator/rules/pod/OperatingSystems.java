@@ -19,7 +19,7 @@ final class OperatingSystems {
     }
     var name = spec.os().name();
     Values.oneOf(name.blank() ? name : name.shownAs(spec.os()), NAMES);
-    if (!spec.exact()) {
+    if (spec.legacyRules()) {
       return;
     }
     var pod = spec.securityContext();

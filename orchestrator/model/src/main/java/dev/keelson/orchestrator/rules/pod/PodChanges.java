@@ -36,7 +36,7 @@ public final class PodChanges {
     annotations(pod, old);
     var spec = pod.spec();
     var before = old.spec();
-    if (spec.exact()) {
+    if (!spec.legacyRules()) {
       LabelKeys.check(spec);
     }
     for (var list : List.of(spec.containers(), spec.initContainers())) {
@@ -80,7 +80,7 @@ public final class PodChanges {
       }
       return true;
     }
-    if (deadline.exact() && (deadline.number() < 0 || deadline.number() > Integer.MAX_VALUE)) {
+    if (deadline.number() < 0 || deadline.number() > Integer.MAX_VALUE) {
       Values.between(deadline, 0, Integer.MAX_VALUE);
       return false;
     }
@@ -88,7 +88,7 @@ public final class PodChanges {
       deadline.invalid("must be less than or equal to previous value");
       return false;
     }
-    return deadline.number() >= 0;
+    return true;
   }
 
   private static void tolerations(ListField<TolerationField> tolerations, ListField<TolerationField> old) {
@@ -137,7 +137,7 @@ public final class PodChanges {
   }
 
   private static boolean same(FieldValue value, FieldValue old) {
-    return value.exact() ? value.sameAs(old) : SemanticEquality.sameWithZeros(value.node(), old.node());
+    return value.legacyRules() ? SemanticEquality.sameWithZeros(value.node(), old.node()) : value.sameAs(old);
   }
 
   /** Before it is scheduled, a gated pod may be bound to fewer nodes. */
@@ -145,9 +145,8 @@ public final class PodChanges {
     var selector = spec.nodeSelector();
     var old = before.nodeSelector();
     for (var key : old.keys()) {
-      if (!selector.key(key).is(old.key(key).text()) || (spec.exact() && !selector.key(key).present())) {
-        (spec.exact() ? selector.orEmptyMap() : selector).invalid("only additions"
-            + (spec.exact() ? " to spec.nodeSelector" : "") + " are allowed (no mutations or deletions)");
+      if (!selector.key(key).is(old.key(key).text()) || (!spec.legacyRules() && !selector.key(key).present())) {
+        selector.orEmptyMap().invalid("only additions to spec.nodeSelector are allowed (no mutations or deletions)");
         break;
       }
     }
@@ -213,7 +212,7 @@ public final class PodChanges {
 
   /** A node runs a static pod from its file, and would never start a container that is added to the mirror pod. */
   public static void ephemeralPossible(PodField stored) {
-    if (stored.exact() && stored.metadata().annotations().key(Pods.MIRROR).present()) {
+    if (!stored.legacyRules() && stored.metadata().annotations().key(Pods.MIRROR).present()) {
       stored.key("").forbidden("static pods do not support ephemeral containers");
     }
   }

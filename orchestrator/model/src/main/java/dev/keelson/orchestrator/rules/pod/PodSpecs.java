@@ -80,7 +80,7 @@ public final class PodSpecs {
     Dns.hostAliases(spec.hostAliases());
     subdomains(spec.priorityClassName());
     var runtime = spec.runtimeClassName();
-    if (spec.exact() ? runtime.present() : !runtime.blank()) {
+    if (spec.legacyRules() ? !runtime.blank() : runtime.present()) {
       Values.subdomain(runtime);
     }
   }

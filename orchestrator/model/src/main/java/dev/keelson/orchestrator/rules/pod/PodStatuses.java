@@ -41,7 +41,7 @@ final class PodStatuses {
     generation(status.observedGeneration());
     Values.unchanged(status.qosClass(), old.status().qosClass());
     ended(status.containerStatuses(), old, spec.containers(), spec.restartPolicy().text());
-    if (pod.exact() && runsOnce(spec)) {
+    if (!pod.legacyRules() && runsOnce(spec)) {
       ended(status.initContainerStatuses(), old, spec.initContainers(), "Never");
     }
     ended(status.ephemeralContainerStatuses(), old, Containers.ephemeralOf(spec), "Never");
@@ -59,7 +59,7 @@ final class PodStatuses {
     old.forEach(condition -> stored.add(condition.type().text()));
     for (var condition : conditions) {
       var type = condition.type();
-      if (type.exact() && !stored.contains(type.text())) {
+      if (!type.legacyRules() && !stored.contains(type.text())) {
         Values.qualifiedName(condition.misspelled("Type").with(type.node()));
       }
       generation(condition.observedGeneration());
@@ -67,7 +67,7 @@ final class PodStatuses {
   }
 
   private static void addresses(PodStatusField status) {
-    if (!status.exact()) {
+    if (status.legacyRules()) {
       return;
     }
     for (var list : List.of(status.podIPs(), status.hostIPs().as(PodIPField::new))) {

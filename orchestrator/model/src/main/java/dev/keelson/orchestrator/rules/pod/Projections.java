@@ -28,17 +28,13 @@ final class Projections {
 
   static void check(ProjectedVolumeSourceField projected) {
     mode(projected.defaultMode());
-    if (projected.exact()) {
+    if (!projected.legacyRules()) {
       distinctPaths(projected);
     }
     for (var source : projected.sources()) {
       // A source is empty if its feature is off.
       var present = Stream.of(source.secret(), source.configMap(), source.downwardAPI(), source.serviceAccountToken(),
           source.clusterTrustBundle(), source.podCertificate()).filter(FieldValue::present).toList();
-      if (present.size() > 1 && !source.exact()) {
-        present.get(1).forbidden("may not specify more than 1 volume type");
-        continue;
-      }
       present.forEach(each -> one(each, projected));
       if (present.size() > 1) {
         source.forbidden("may not specify more than 1 volume type per source");
@@ -87,10 +83,10 @@ final class Projections {
     }
     if (path.blank()) {
       path.required("");
-    } else if (path.exact()) {
-      Paths.file(path);
-    } else {
+    } else if (path.legacyRules()) {
       Paths.descending(path);
+    } else {
+      Paths.file(path);
     }
   }
 

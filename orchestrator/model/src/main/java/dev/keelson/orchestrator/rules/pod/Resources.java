@@ -103,7 +103,7 @@ final class Resources {
       }
     }
     var overhead = spec.overhead();
-    if (overhead.present() && spec.exact()) {
+    if (overhead.present() && !spec.legacyRules()) {
       overhead(overhead);
     } else {
       overhead.keys().forEach(name -> Amounts.amount(name, overhead.key(name)));

@@ -157,7 +157,7 @@ public final class Scheduling {
       var key = constraint.topologyKey();
       if (key.blank()) {
         key.required("can not be empty");
-      } else if (!key.exact()) {
+      } else if (key.legacyRules()) {
         Values.qualifiedName(key);
       }
       var action = constraint.whenUnsatisfiable();

@@ -39,7 +39,7 @@ final class Security {
     Values.supportedIfPresent(context.supplementalGroupsPolicy(), Set.of("Merge", "Strict"));
     // MountOption needs the feature SELinuxMount, which is off by default.
     Values.supportedIfPresent(context.seLinuxChangePolicy(),
-        spec.exact() ? Set.of("Recursive") : Set.of("Recursive", "MountOption"));
+        spec.legacyRules() ? Set.of("Recursive", "MountOption") : Set.of("Recursive"));
   }
 
   static void userNamespace(PodSpecField spec) {
@@ -56,7 +56,7 @@ final class Security {
   }
 
   private static void maskedProc(PodSpecField spec) {
-    if (spec.exact() && spec.enabled(Feature.PROC_MOUNT_TYPE)) {
+    if (!spec.legacyRules() && spec.enabled(Feature.PROC_MOUNT_TYPE)) {
       Containers.all(spec).stream().map(container -> container.securityContext().procMount())
           .filter(mount -> mount.is("Unmasked"))
           .forEach(mount -> mount.invalid("`hostUsers` must be false to use `Unmasked`"));
@@ -97,7 +97,7 @@ final class Security {
 
   /** @param host the field that gives the pod the host's namespace, which these sysctls would then change */
   private static void notOfHost(FieldValue name, Pattern sysctls, FieldValue host) {
-    if (host.exact() && host.flag() && sysctls.matcher(name.text()).matches()) {
+    if (!host.legacyRules() && host.flag() && sysctls.matcher(name.text()).matches()) {
       name.invalid("may not be specified when '" + host.fieldName() + "' is true");
     }
   }
@@ -117,15 +117,15 @@ final class Security {
     } else {
       Values.supported(type, PROFILES);
     }
-    if (profile.exact() && name.equals("AppArmor") && !PROFILES.contains(type.text())) {
+    if (name.equals("AppArmor") && !PROFILES.contains(type.text())) {
       return;
     }
     var local = profile.localhostProfile();
-    boolean missing = (local.exact() && name.equals("seccomp")) ? !local.present() : local.blank();
+    boolean missing = (!local.legacyRules() && name.equals("seccomp")) ? !local.present() : local.blank();
     if (type.is("Localhost") && missing) {
       local.required("must be set when " + name + " type is Localhost");
     } else if (!type.is("Localhost") && local.present()) {
-      local.invalid(local.exact() && name.equals("seccomp") ? profile.node() : local.node(),
+      local.invalid(name.equals("seccomp") ? profile.node() : local.node(),
           "can only be set when " + name + " type is Localhost");
     } else if (local.present() && name.equals("seccomp")) {
       Paths.descending(local);

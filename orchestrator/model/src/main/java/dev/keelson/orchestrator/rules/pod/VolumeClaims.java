@@ -23,7 +23,7 @@ public final class VolumeClaims {
   private VolumeClaims() {}
 
   public static void check(PersistentVolumeClaimField claim) {
-    spec(claim.spec(), claim.exact());
+    spec(claim.spec(), !claim.legacyRules());
   }
 
   /** Validates the API groups of the data sources only if {@code checksGroups} is set. */
@@ -77,12 +77,12 @@ public final class VolumeClaims {
     }
     var source = spec.dataSource();
     var reference = spec.dataSourceRef();
-    if (spec.exact() && source.present() && reference.present() && reference.namespace().blank()
+    if (!spec.legacyRules() && source.present() && reference.present() && reference.namespace().blank()
         && !Stream.of(source.apiGroup(), source.kind(), source.name()).allMatch(field ->
             field.is(field.in(reference).text()) && field.present() == field.in(reference).present())) {
       spec.invalid(JsonNodeFactory.instance.objectNode(), "must match dataSourceRef");
     }
-    if (spec.exact() && !reference.namespace().blank()) {
+    if (!spec.legacyRules() && !reference.namespace().blank()) {
       Values.label(reference.namespace());
       if (source.present()) {
         spec.invalid(JsonNodeFactory.instance.objectNode(),

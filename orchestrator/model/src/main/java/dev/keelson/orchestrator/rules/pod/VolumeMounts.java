@@ -85,7 +85,7 @@ final class VolumeMounts {
     if ((recursive.is("Enabled") || recursive.is("IfPossible")) && !mount.readOnly().flag()) {
       recursive.forbidden("may only be specified when readOnly is true");
     }
-    if (mount.exact() && (recursive.is("Enabled") || recursive.is("IfPossible")) && propagation.present()
+    if (!mount.legacyRules() && (recursive.is("Enabled") || recursive.is("IfPossible")) && propagation.present()
         && !propagation.is("None")) {
       recursive.forbidden("may only be specified when mountPropagation is None or not specified");
     }

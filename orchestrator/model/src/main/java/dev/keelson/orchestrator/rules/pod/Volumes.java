@@ -54,7 +54,7 @@ final class Volumes {
       if (names.contains(name.text())) {
         name.duplicate();
       }
-      if (volume.errorCount() > errors && volume.exact()) {
+      if (volume.errorCount() > errors) {
         continue; // mounts of an invalid volume are errors too
       }
       names.add(name.text());
@@ -76,7 +76,7 @@ final class Volumes {
 
   /** The claim of an ephemeral volume is named after the pod and the volume. */
   static void claimNames(ListField<VolumeField> volumes, String pod) {
-    if (!volumes.exact() || pod.isEmpty()) {
+    if (volumes.legacyRules() || pod.isEmpty()) {
       return;
     }
     for (var volume : volumes) {
@@ -89,8 +89,7 @@ final class Volumes {
   }
 
   private static List<String> types(VolumeField volume) {
-    return (volume.exact() ? TYPES : volume.keys()).stream()
-        .filter(type -> !type.equals(Volume.NAME_FIELD) && volume.node().hasNonNull(type)).toList();
+    return TYPES.stream().filter(volume.node()::hasNonNull).toList();
   }
 
   private static void source(VolumeField volume) {
@@ -130,8 +129,8 @@ final class Volumes {
       case Volume.ISCSI_FIELD -> List.of(volume.iscsi().targetPortal(), volume.iscsi().iqn());
       case Volume.GLUSTERFS_FIELD -> List.of(volume.glusterfs().endpoints(), volume.glusterfs().pathField());
       case Volume.RBD_FIELD -> List.of(volume.rbd().monitors(), volume.rbd().image());
-      case Volume.QUOBYTE_FIELD -> volume.exact()
-          ? List.of(volume.quobyte().volume()) : List.of(volume.quobyte().registry(), volume.quobyte().volume());
+      case Volume.QUOBYTE_FIELD -> volume.legacyRules() // InTreeVolumes, which requires the registry, is skipped then
+          ? List.of(volume.quobyte().registry(), volume.quobyte().volume()) : List.of(volume.quobyte().volume());
       case Volume.FLEX_VOLUME_FIELD -> List.of(volume.flexVolume().driver());
       case Volume.CEPHFS_FIELD -> List.of(volume.cephfs().monitors());
       case Volume.AZURE_FILE_FIELD -> List.of(volume.azureFile().secretName(), volume.azureFile().shareName());
@@ -150,12 +149,12 @@ final class Volumes {
   }
 
   private static void sizeLimit(FieldValue limit) {
-    Amounts.of(limit).filter(size -> limit.exact() && size.amount().signum() < 0)
+    Amounts.of(limit).filter(size -> !limit.legacyRules() && size.amount().signum() < 0)
         .ifPresent(_ -> limit.forbidden("SizeLimit field must be a valid resource quantity"));
   }
 
   private static void hostPath(HostPathVolumeSourceField source) {
-    if (source.exact() && source.pathField().blank()) {
+    if (source.pathField().blank()) {
       return;
     }
     Paths.noBackSteps(source.pathField());
@@ -173,7 +172,7 @@ final class Volumes {
   }
 
   private static void csi(CSIVolumeSourceField source) {
-    if (!source.exact()) {
+    if (source.legacyRules()) {
       Values.requiredText(source.driver());
       return;
     }
@@ -190,7 +189,7 @@ final class Volumes {
     var template = source.volumeClaimTemplate();
     if (!template.present()) {
       template.required("");
-    } else if (template.exact()) {
+    } else if (!template.legacyRules()) {
       ClaimTemplates.metadata(template);
       VolumeClaims.spec(template.spec(), true);
     } else if (template.spec().accessModes().blank()) {

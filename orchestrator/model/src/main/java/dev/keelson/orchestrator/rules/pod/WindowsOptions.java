@@ -15,7 +15,7 @@ final class WindowsOptions {
   private WindowsOptions() {}
 
   static void check(PodSpecField spec) {
-    if (!spec.exact()) {
+    if (spec.legacyRules()) {
       return;
     }
     var ofPod = spec.securityContext().windowsOptions();

@@ -28,7 +28,7 @@ final class Autoscalers {
     }
     Metrics.reference(spec.scaleTargetRef(), !spec.scaleTargetRef().kind().is("ReplicationController"));
     spec.metrics().forEach(Metrics::check);
-    if (spec.exact() && min.present() && min.number() == 0 && spec.metrics().stream()
+    if (min.present() && min.number() == 0 && spec.metrics().stream()
         .noneMatch(metric -> metric.type().is("Object") || metric.type().is("External"))) {
       spec.metrics().forbidden(
           "must specify at least one Object or External metric to support scaling to zero replicas");
@@ -38,7 +38,7 @@ final class Autoscalers {
   }
 
   static void statusChanged(HorizontalPodAutoscalerField autoscaler, HorizontalPodAutoscalerField old) {
-    if (autoscaler.exact()) {
+    if (!autoscaler.legacyRules()) {
       Values.notNegative(autoscaler.status().currentReplicas());
       Values.notNegative(autoscaler.status().desiredReplicas());
     }

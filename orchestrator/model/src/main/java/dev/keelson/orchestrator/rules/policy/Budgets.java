@@ -43,7 +43,7 @@ final class Budgets {
   }
 
   static void budgetStatus(PodDisruptionBudgetField budget, PodDisruptionBudgetField old) {
-    if (budget.exact()) {
+    if (!budget.legacyRules()) {
       var status = budget.status();
       StatusConditions.check(status.conditions());
       Stream.of(status.disruptionsAllowed(), status.currentHealthy(), status.desiredHealthy(), status.expectedPods())
@@ -67,8 +67,7 @@ final class Budgets {
 
   static void priorityChanged(PriorityClassField priority, PriorityClassField old) {
     if (priority.value().number() != old.value().number()) {
-      (priority.exact() ? priority.value() : priority.misspelled("Value"))
-          .forbidden("may not be changed in an update.");
+      priority.value().forbidden("may not be changed in an update.");
     }
     Values.unchanged(priority.preemptionPolicy(), old.preemptionPolicy());
   }
@@ -78,7 +77,7 @@ final class Budgets {
     Values.labels(runtime.scheduling().nodeSelector());
     var tolerations = runtime.scheduling().tolerations();
     Scheduling.tolerations(tolerations.shownAs(tolerations.misspelled("tolerations")));
-    if (!runtime.exact()) {
+    if (runtime.legacyRules()) {
       return;
     }
     var seen = new HashSet<List<String>>();

@@ -61,7 +61,7 @@ final class Metrics {
     var expected = SOURCES.getOrDefault(type.text(), "");
     var present =
         Stream.of(metric.object(), metric.external(), metric.pods(), metric.resource(), metric.containerResource())
-            .filter(FieldValue::present).filter(field -> metric.exact() || field.fieldName().equals(expected))
+            .filter(FieldValue::present).filter(field -> !metric.legacyRules() || field.fieldName().equals(expected))
             .toList();
     present.stream().findFirst().ifPresent(Metrics::source);
     if (!expected.isEmpty() && !metric.at(expected).present()) {
@@ -84,11 +84,12 @@ final class Metrics {
     }
   }
 
-  private static void named(MetricIdentifierField metric, MetricTargetField target, Check<MetricTargetField> ifExact) {
+  private static void named(
+      MetricIdentifierField metric, MetricTargetField target, Check<MetricTargetField> newerCheck) {
     pathSegment(metric.name(), "must specify a metric name");
     target(target);
-    if (target.exact()) {
-      ifExact.on(target);
+    if (!target.legacyRules()) {
+      newerCheck.on(target);
     }
   }
 
@@ -120,16 +121,16 @@ final class Metrics {
     target(target);
     var share = target.averageUtilization();
     var amount = target.averageValue();
-    if (target.exact() && !share.present() && !amount.present()) {
+    if (!target.legacyRules() && !share.present() && !amount.present()) {
       share.required("must set either a target raw value or a target utilization");
-    } else if (target.exact() && share.present() && amount.present()) {
+    } else if (!target.legacyRules() && share.present() && amount.present()) {
       amount.forbidden("may not set both a target raw value and a target utilization");
     }
   }
 
   private static void containerResource(ContainerResourceMetricSourceField source) {
     resource(source.name(), source.target());
-    if (!source.exact()) {
+    if (source.legacyRules()) {
       return;
     }
     if (!source.name().blank()) {

@@ -20,7 +20,7 @@ final class Attachments {
     var spec = attachment.spec();
     DriverNames.check(spec.attacher());
     var volume = spec.source().persistentVolumeName();
-    if (spec.exact() && volume.present()) {
+    if (!spec.legacyRules() && volume.present()) {
       Values.subdomain(volume);
     }
     check(spec);
@@ -28,20 +28,20 @@ final class Attachments {
 
   static void changed(VolumeAttachmentField attachment, VolumeAttachmentField old) {
     var spec = attachment.spec();
-    if (spec.exact()) {
-      Values.requiredText(spec.attacher());
-    } else {
+    if (spec.legacyRules()) {
       DriverNames.check(spec.attacher());
+    } else {
+      Values.requiredText(spec.attacher());
     }
     check(spec);
     Values.unchanged(spec, old.spec());
   }
 
   private static void check(VolumeAttachmentSpecField spec) {
-    if (spec.exact()) {
-      Values.subdomain(spec.nodeName());
-    } else {
+    if (spec.legacyRules()) {
       Values.requiredText(spec.nodeName());
+    } else {
+      Values.subdomain(spec.nodeName());
     }
     var source = spec.source();
     var inline = source.inlineVolumeSpec();
@@ -50,9 +50,9 @@ final class Attachments {
       source.required(ONE_SOURCE);
     } else if (named && inline.present()) {
       source.forbidden(ONE_SOURCE);
-    } else if (!named && spec.exact()) {
+    } else if (!named && !spec.legacyRules()) {
       inline(inline);
-    } else if (spec.exact()) {
+    } else if (!spec.legacyRules()) {
       Values.requiredText(source.persistentVolumeName());
     }
   }

@@ -23,7 +23,7 @@ final class Claims {
   static void changed(PersistentVolumeClaimField claim, PersistentVolumeClaimField old) {
     var spec = claim.spec();
     var before = old.spec();
-    VolumeClaims.spec(spec, spec.exact()
+    VolumeClaims.spec(spec, !spec.legacyRules()
         && !before.dataSource().apiGroup().present() && !before.dataSourceRef().apiGroup().present());
     annotationChanged(claim, old);
     if (!spec.view().isPresent() || !before.view().isPresent()) {
@@ -34,7 +34,7 @@ final class Claims {
     // The controller binds the claim, and gives a class to one that was made before there was a default.
     var settable = contradictsAnnotation(claim, old) ? Stream.of(before.volumeName())
         : Stream.of(before.volumeName(), before.storageClassName());
-    settable.filter(field -> spec.exact() ? !field.present() : field.blank())
+    settable.filter(field -> spec.legacyRules() ? field.blank() : !field.present())
         .forEach(field -> List.of(left, right).forEach(copy -> copy.tree().remove(field.fieldName())));
     if (old.status().phase().is("Bound")) {
       if (spec.resources().requests().present()) { // removing all requests is no resize
@@ -61,14 +61,14 @@ final class Claims {
     var stored = classAnnotation(old).text();
     boolean moved = !annotation.present() && !old.spec().storageClassName().present()
         && claim.spec().storageClassName().is(stored);
-    if (claim.exact() && !moved && !annotation.is(stored)) {
+    if (!claim.legacyRules() && !moved && !annotation.is(stored)) {
       annotation.invalid(Values.IMMUTABLE);
     }
   }
 
   private static boolean contradictsAnnotation(PersistentVolumeClaimField claim, PersistentVolumeClaimField old) {
     var stored = classAnnotation(old);
-    return claim.exact() && stored.present() && !claim.spec().storageClassName().is(stored.text());
+    return !claim.legacyRules() && stored.present() && !claim.spec().storageClassName().is(stored.text());
   }
 
   private static FieldValue classAnnotation(PersistentVolumeClaimField claim) {
@@ -77,11 +77,12 @@ final class Claims {
 
   /** A failed expansion may be retried with a smaller size. */
   private static boolean mayShrinkTo(FieldValue size, FieldValue capacity) {
-    return size.exact() ? Amounts.compare(size.orZero(), capacity.orZero()) > 0 : Amounts.compare(size, capacity) >= 0;
+    return size.legacyRules()
+        ? Amounts.compare(size, capacity) >= 0 : Amounts.compare(size.orZero(), capacity.orZero()) > 0;
   }
 
   static void statusChanged(PersistentVolumeClaimField claim, PersistentVolumeClaimField old) {
-    if (!claim.exact()) {
+    if (claim.legacyRules()) {
       return;
     }
     claim.status().capacity().entries().forEach(Claims::validQuantity);
@@ -104,7 +105,7 @@ final class Claims {
   }
 
   static void validQuantity(FieldValue amount) {
-    Amounts.of(amount).filter(quantity -> amount.exact() && quantity.amount().signum() < 0).ifPresent(quantity ->
+    Amounts.of(amount).filter(quantity -> quantity.amount().signum() < 0).ifPresent(quantity ->
         amount.invalid(LongNode.valueOf(quantity.amount().longValue()), "must be a valid resource quantity"));
   }
 

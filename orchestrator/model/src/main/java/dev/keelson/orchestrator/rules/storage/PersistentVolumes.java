@@ -40,7 +40,7 @@ final class PersistentVolumes {
 
   private static void capacity(FieldValue capacity) {
     Values.requiredText(capacity);
-    if ((!capacity.key("storage").present() || capacity.size() > 1) && (capacity.exact() || !capacity.blank())) {
+    if (!capacity.key("storage").present() || capacity.size() > 1) {
       capacity.unsupported(capacity.orEmptyMap().node(), List.of("storage"));
     }
     capacity.entries().forEach(Claims::validQuantity);
@@ -72,7 +72,7 @@ final class PersistentVolumes {
     if (spec.view().isPresent() && before.view().isPresent()) {
       var left = sources(spec);
       var right = sources(before);
-      if (spec.exact() && !before.csi().controllerExpandSecretRef().present() && left.csi().isPresent()) {
+      if (!spec.legacyRules() && !before.csi().controllerExpandSecretRef().present() && left.csi().isPresent()) {
         left.csi().removeControllerExpandSecretRef(); // may be added, so that an existing volume can be expanded
       }
       if (moves) {

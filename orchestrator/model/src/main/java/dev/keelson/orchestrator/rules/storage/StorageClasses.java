@@ -46,7 +46,7 @@ final class StorageClasses {
     } else {
       mode.required("");
     }
-    if (storageClass.exact()) {
+    if (!storageClass.legacyRules()) {
       if (storageClass.parameters().key("").present()) {
         storageClass.parameters().invalid("", "field can not be empty.");
       }
@@ -103,7 +103,7 @@ final class StorageClasses {
     var modes = spec.volumeLifecycleModes();
     modes.forEach(mode -> Values.supported(mode.shownAs(modes), List.of("Persistent", "Ephemeral")));
     newerDriverFields(spec);
-    if (spec.exact()) {
+    if (!spec.legacyRules()) {
       tokenRequests(spec.tokenRequests());
     }
   }
@@ -149,7 +149,7 @@ final class StorageClasses {
       if (!names.add(driver.name().text())) {
         driver.name().duplicate();
       }
-      if (node.exact()) {
+      if (!node.legacyRules()) {
         Values.notNegative(driver.allocatable().count());
         var keys = new HashSet<String>();
         for (var key : driver.topologyKeys()) {
@@ -164,7 +164,7 @@ final class StorageClasses {
 
   /** A driver is registered and removed as a whole. */
   static void nodeChanged(CSINodeField node, CSINodeField old) {
-    if (!node.exact()) {
+    if (node.legacyRules()) {
       return;
     }
     var stored = new HashMap<String, JsonNode>();
@@ -184,12 +184,12 @@ final class StorageClasses {
   }
 
   static void capacity(CSIStorageCapacityField capacity) {
-    if (capacity.exact()) {
+    if (capacity.legacyRules()) {
+      Values.requiredText(capacity.storageClassName());
+    } else {
       LabelSelectors.check(capacity.nodeTopology());
       Values.subdomain(capacity.storageClassName());
       Amounts.amount("storage", capacity.capacity());
-    } else {
-      Values.requiredText(capacity.storageClassName());
     }
   }
 }

@@ -37,7 +37,7 @@ final class VolumeSources {
       return;
     }
     for (var other : sources.subList(1, sources.size())) {
-      if (other instanceof FlexPersistentVolumeSourceField && spec.exact()) {
+      if (other instanceof FlexPersistentVolumeSourceField && !spec.legacyRules()) {
         PodRules.volumeSource(spec, other.fieldName()); // Kubernetes validates this one instead of reporting it
       } else {
         (other instanceof CephFSPersistentVolumeSourceField ? spec.misspelled("cephFS") : other)
@@ -48,7 +48,7 @@ final class VolumeSources {
     switch (source) {
       case LocalVolumeSourceField local -> {
         Values.requiredText(local.pathField());
-        if (spec.exact() && List.of(local.pathField().text().split("/", -1)).contains("..")) {
+        if (!spec.legacyRules() && List.of(local.pathField().text().split("/", -1)).contains("..")) {
           local.pathField().invalid("must not contain '..'");
         }
         if (!spec.nodeAffinity().present()) {
@@ -58,7 +58,7 @@ final class VolumeSources {
       case CSIPersistentVolumeSourceField csi -> csi(csi);
       case HostPathVolumeSourceField _, NFSVolumeSourceField _ -> PodRules.volumeSource(spec, source.fieldName());
       default -> {
-        if (spec.exact()) {
+        if (!spec.legacyRules()) {
           inTree(spec, source, volumeName);
         }
       }
@@ -100,7 +100,7 @@ final class VolumeSources {
 
   private static void csi(CSIPersistentVolumeSourceField source) {
     Values.requiredText(source.volumeHandle());
-    if (!source.exact()) {
+    if (source.legacyRules()) {
       Values.requiredText(source.driver());
       return;
     }

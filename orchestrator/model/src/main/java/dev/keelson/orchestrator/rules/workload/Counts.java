@@ -24,8 +24,8 @@ final class Counts {
 
   static void collisions(FieldValue count, FieldValue before) {
     Values.notNegative(count);
-    if (count.exact() ? before.present() && (!count.present() || count.number() < before.number())
-        : count.number() < before.number()) {
+    if (count.legacyRules() ? count.number() < before.number()
+        : before.present() && (!count.present() || count.number() < before.number())) {
       count.orZero().invalid("cannot be decremented");
     }
   }

@@ -31,7 +31,7 @@ final class DaemonSets {
         rolling.required("");
       }
     } else if (!strategy.type().is("OnDelete")) {
-      Templates.unknownStrategy(strategy, strategy.type(), List.of("RollingUpdate", "OnDelete"));
+      strategy.unsupported(strategy.node(), List.of("RollingUpdate", "OnDelete"));
     }
   }
 
@@ -70,7 +70,7 @@ final class DaemonSets {
   static void revision(ControllerRevisionField revision) {
     if (!revision.data().present()) {
       revision.data().required("data is mandatory");
-    } else if (revision.exact() && !revision.data().node().isObject()) {
+    } else if (!revision.legacyRules() && !revision.data().node().isObject()) {
       revision.data().required("data must be a valid JSON object");
     }
     Values.notNegative(revision.revision());

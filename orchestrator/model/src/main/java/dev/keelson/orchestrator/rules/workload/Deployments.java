@@ -37,7 +37,7 @@ final class Deployments {
         rolling.forbidden("may not be specified when strategy `type` is 'Recreate'");
       }
     } else if (!type.is("RollingUpdate")) {
-      Templates.unknownStrategy(strategy, strategy.type(), List.of("Recreate", "RollingUpdate"));
+      strategy.unsupported(strategy.node(), List.of("Recreate", "RollingUpdate"));
     } else if (!rolling.present()) {
       rolling.required("this should be defaulted and never be nil");
     } else {

@@ -43,7 +43,7 @@ final class FailurePolicies {
     }
     for (var condition : conditions) {
       Values.qualifiedName(condition.type());
-      if (rule.exact()) {
+      if (!rule.legacyRules()) {
         Values.supported(condition.status(), Set.of("False", "True", "Unknown"));
       }
     }

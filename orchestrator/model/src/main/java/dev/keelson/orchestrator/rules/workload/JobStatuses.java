@@ -8,7 +8,6 @@ import dev.keelson.orchestrator.rules.fields.batch.v1.JobStatusField;
 import dev.keelson.orchestrator.value.InvalidValue;
 import java.util.HashSet;
 import java.util.List;
-import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** Validates the status of a Job. Other controllers may write it ({@code spec.managedBy}), and CronJobs rely on it. */
@@ -31,11 +30,10 @@ final class JobStatuses {
     }
     for (var type : List.of("Failed", "Complete", "FailureTarget")) {
       if (isTrue(old.status(), type) && !isTrue(status, type)) {
-        Consumer<String> error = job.exact() ? status.conditions()::invalidWhole : status.conditions()::invalid;
-        error.accept("cannot disable the terminal " + type + "=True condition");
+        status.conditions().invalidWhole("cannot disable the terminal " + type + "=True condition");
       }
     }
-    if (job.exact()) {
+    if (!job.legacyRules()) {
       pods(status);
       indexes(spec, status);
       conditions(spec, status, old.status());

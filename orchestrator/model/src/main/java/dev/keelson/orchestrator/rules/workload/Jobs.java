@@ -44,7 +44,7 @@ final class Jobs {
   /** The template has the labels that the server generates, and the selector asks for no others. */
   private static void generated(JobField job, JobField old) {
     var spec = job.spec();
-    if (!job.exact() || spec.manualSelector().flag() || !spec.selector().present()) {
+    if (job.legacyRules() || spec.manualSelector().flag() || !spec.selector().present()) {
       return;
     }
     var expected = JsonNodeFactory.instance.objectNode();
@@ -65,7 +65,7 @@ final class Jobs {
         label.with(labels.node()).invalid(detail);
       }
     }
-    if (Templates.isUsable(spec.selector()) && !LabelSelector.of(spec.selector().view()).matches(expected)) {
+    if (LabelSelectors.isValid(spec.selector()) && !LabelSelector.of(spec.selector().view()).matches(expected)) {
       spec.selector().invalid("`selector` not auto-generated");
     }
   }
@@ -73,9 +73,6 @@ final class Jobs {
   private static void selected(JobSpecField spec) {
     if (!spec.selector().present()) {
       spec.selector().required("");
-      if (!spec.exact()) {
-        return;
-      }
     }
     LabelSelectors.check(spec.selector());
     Templates.matched(spec.selector(), spec.template());
@@ -89,17 +86,17 @@ final class Jobs {
     if (spec.maxFailedIndexes().present() && !spec.backoffLimitPerIndex().present()) {
       spec.backoffLimitPerIndex().required("when maxFailedIndexes is specified");
     }
-    if (spec.exact() && spec.managedBy().present()) {
+    if (!spec.legacyRules() && spec.managedBy().present()) {
       DomainPaths.check(spec.managedBy());
       if (spec.managedBy().text().length() > MANAGER_LENGTH_MAX) {
         spec.managedBy().tooLong(MANAGER_LENGTH_MAX);
       }
     }
-    Values.supportedIfPresent(spec.completionMode(), List.of("NonIndexed", "Indexed"));
+    completionMode(spec.completionMode());
     if (spec.completionMode().is("Indexed")) {
       indexed(spec);
     } else {
-      boolean known = !spec.exact() || !spec.completionMode().present() || spec.completionMode().is("NonIndexed");
+      boolean known = spec.completionMode().passes(Jobs::completionMode);
       (known ? Stream.of(spec.backoffLimitPerIndex(), spec.maxFailedIndexes(), spec.successPolicy())
           : Stream.<FieldValue>of(spec.successPolicy()))
           .filter(FieldValue::present).forEach(field -> field.invalid("requires indexed completion mode"));
@@ -110,6 +107,10 @@ final class Jobs {
         failurePolicy.present() ? List.of("Failed") : List.of("Failed", "TerminatingOrFailed"));
     PodSpecs.template(spec.template());
     restartPolicy(spec.template().spec().restartPolicy(), failurePolicy.present());
+  }
+
+  private static void completionMode(FieldValue mode) {
+    Values.supportedIfPresent(mode, List.of("NonIndexed", "Indexed"));
   }
 
   private static void indexed(JobSpecField spec) {
@@ -125,10 +126,11 @@ final class Jobs {
       spec.maxFailedIndexes().invalid("must be less than or equal to completions");
     }
     // The status lists the failed indexes, and must stay small.
-    if (spec.exact() && spec.maxFailedIndexes().number() > INDEXES_LISTED_MAX) {
+    if (!spec.legacyRules() && spec.maxFailedIndexes().number() > INDEXES_LISTED_MAX) {
       spec.maxFailedIndexes().invalid("must be less than or equal to " + INDEXES_LISTED_MAX);
     }
-    if (spec.exact() && spec.completions().number() > INDEXES_LISTED_MAX && spec.backoffLimitPerIndex().present()) {
+    if (!spec.legacyRules() && spec.completions().number() > INDEXES_LISTED_MAX
+        && spec.backoffLimitPerIndex().present()) {
       if (!spec.maxFailedIndexes().present()) {
         spec.maxFailedIndexes().required("must be specified when completions is above " + INDEXES_LISTED_MAX);
       }
@@ -160,7 +162,7 @@ final class Jobs {
     template(job, old);
     Values.unchangedFields(before, spec.completionMode(), spec.podFailurePolicy(), spec.backoffLimitPerIndex(),
         spec.managedBy(), spec.successPolicy());
-    if (job.exact()) {
+    if (!job.legacyRules()) {
       SuccessPolicies.check(spec);
     }
   }

@@ -9,6 +9,7 @@ import dev.keelson.orchestrator.rules.fields.apps.v1.StatefulSetField;
 import dev.keelson.orchestrator.rules.fields.apps.v1.StatefulSetSpecField;
 import dev.keelson.orchestrator.rules.fields.apps.v1.StatefulSetUpdateStrategyField;
 import dev.keelson.orchestrator.rules.fields.core.v1.PodTemplateSpecField;
+import dev.keelson.orchestrator.rules.meta.LabelSelectors;
 import dev.keelson.orchestrator.rules.meta.Metadata;
 import dev.keelson.orchestrator.rules.pod.PodSpecs;
 import dev.keelson.orchestrator.rules.storage.StorageRules;
@@ -24,7 +25,7 @@ final class StatefulSets {
 
   static void created(StatefulSetField set) {
     check(set);
-    if (set.exact() && !set.spec().serviceName().blank()) {
+    if (!set.legacyRules() && !set.spec().serviceName().blank()) {
       Values.label(set.spec().serviceName());
     }
     if (set.release().atLeast(Release.V1_34)) {
@@ -48,7 +49,7 @@ final class StatefulSets {
     Values.notNegative(spec.ordinals().start());
     Templates.selector(spec.selector(), "statefulset");
     Templates.matched(spec.selector(), spec.template());
-    if (!Templates.isUsable(spec.selector())) {
+    if (!LabelSelectors.isValid(spec.selector())) {
       spec.selector().invalid("");
     } else if (spec.release().atLeast(Release.V1_34)) {
       PodSpecs.template(withClaims(spec));
@@ -124,8 +125,7 @@ final class StatefulSets {
         status.availableReplicas(), status.observedGeneration());
     Counts.within(status.replicas(), "status.replicas",
         status.readyReplicas(), status.currentReplicas(), status.updatedReplicas(), status.availableReplicas());
-    Counts.within(status.readyReplicas(), set.exact() ? "status.readyReplicas" : "readyReplicas",
-        status.availableReplicas());
+    Counts.within(status.readyReplicas(), "status.readyReplicas", status.availableReplicas());
     Counts.collisions(status.collisionCount(), old.status().collisionCount());
   }
 }

@@ -1,12 +1,10 @@
 package dev.keelson.orchestrator.rules.workload;
 
-import dev.keelson.orchestrator.rules.check.FieldValue;
 import dev.keelson.orchestrator.rules.fields.core.v1.PodTemplateSpecField;
 import dev.keelson.orchestrator.rules.fields.meta.v1.LabelSelectorField;
 import dev.keelson.orchestrator.rules.meta.LabelSelectors;
 import dev.keelson.orchestrator.rules.pod.PodSpecs;
 import dev.keelson.orchestrator.selector.LabelSelector;
-import java.util.List;
 import java.util.Set;
 
 /** Validates a pod template and the selector that must match it. */
@@ -18,7 +16,7 @@ final class Templates {
   /** @param kind as in "empty selector is invalid for deployment" */
   static void selector(LabelSelectorField selector, String kind) {
     if (!selector.present()) {
-      if (!selector.exact() || !kind.equals("daemonset")) {
+      if (!kind.equals("daemonset")) { // for a DaemonSet, only matched() reports it
         selector.required("");
       }
       return;
@@ -31,21 +29,17 @@ final class Templates {
 
   /** An invalid selector is not compared, and an absent one matches nothing. */
   static void matched(LabelSelectorField selector, PodTemplateSpecField template) {
-    if (selector.exact() && !selector.present()) {
+    if (!selector.present()) {
       template.metadata().labels().orEmptyMap().invalid(MISMATCH);
-    } else if (isUsable(selector)) {
+    } else if (LabelSelectors.isValid(selector)) {
       matched(LabelSelector.of(selector.view()), template);
     }
-  }
-
-  static boolean isUsable(LabelSelectorField selector) {
-    return !selector.exact() || LabelSelectors.isValid(selector);
   }
 
   /** Of Deployments and ReplicaSets, whose template is only checked if the selector is valid. */
   static void replicated(LabelSelectorField selector, PodTemplateSpecField template) {
     selector(selector, "deployment");
-    if (isUsable(selector)) {
+    if (LabelSelectors.isValid(selector)) {
       matched(selector, template);
       serving(template, "ReplicaSet");
     } else {
@@ -74,14 +68,6 @@ final class Templates {
     }
     if (template.spec().activeDeadlineSeconds().present()) {
       template.spec().activeDeadlineSeconds().forbidden("activeDeadlineSeconds in " + kind + " is not Supported");
-    }
-  }
-
-  static void unknownStrategy(FieldValue strategy, FieldValue type, List<String> types) {
-    if (strategy.exact()) {
-      strategy.unsupported(strategy.node(), types);
-    } else {
-      type.unsupported(types);
     }
   }
 }
