@@ -44,7 +44,7 @@ final class NodeReporter implements AutoCloseable {
   private final Instant graceEnd;
   private final WorkQueue<Subject> due;
   private final VolumesInUse inUse;
-  private final Worker worker = Workers.SYSTEM.named("CSI node reporter").build(this::reportNext);
+  private final Worker worker = Workers.SYSTEM.named("CSI node reporter").dieOnFailure().build(this::reportNext);
 
   /** The drivers that have registered with this agent. Guarded by this. */
   private final Set<String> seen = new HashSet<>();

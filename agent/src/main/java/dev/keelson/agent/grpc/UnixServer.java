@@ -30,7 +30,8 @@ public final class UnixServer implements AutoCloseable {
 
   private final Path socket;
   private final Services services;
-  private final Worker worker = Workers.SYSTEM.named("unix server").retryAfter(RETRY).build(this::listen);
+  private final Worker worker = Workers.SYSTEM.named("unix server").dieOnFailure().retryAfter(RETRY)
+      .build(this::listen);
   private boolean failureReported;
 
   /** What a server offers. */

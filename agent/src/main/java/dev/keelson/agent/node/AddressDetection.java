@@ -122,7 +122,7 @@ public final class AddressDetection implements AutoCloseable {
   }
 
   void watch(Consumer<String> outdated, Workers workers) {
-    watcher = Optional.of(workers.named("node address").firstAfter(PERIOD).start(() -> {
+    watcher = Optional.of(workers.named("node address").dieOnFailure().firstAfter(PERIOD).start(() -> {
       var reason = change();
       reason.ifPresent(outdated);
       return reason.isPresent() ? Next.done() : Next.after(PERIOD);

@@ -80,7 +80,7 @@ public final class Heartbeats implements AutoCloseable {
     var heartbeats = new Heartbeats(client, nodes, registration, writer, clock, random);
     for (int i = 0; i < Math.min(inFlightMax, nodes.size()); i++) {
       heartbeats.registerNext();
-      heartbeats.workers.add(Workers.SYSTEM.named("heartbeats").build(heartbeats::work));
+      heartbeats.workers.add(Workers.SYSTEM.named("heartbeats").dieOnFailure().build(heartbeats::work));
     }
     heartbeats.workers.forEach(Worker::start);
     return heartbeats;

@@ -41,7 +41,7 @@ public final class OfflineStart implements AutoCloseable {
     this.saved = new SavedObjects(nodeName);
     var client = new SavingClient(api, saved, replay);
     this.writer = file.map(place -> new StateWriter(place, client.saved(), client));
-    this.probe = Workers.SYSTEM.named("API probe").build(() -> probe(api));
+    this.probe = Workers.SYSTEM.named("API probe").dieOnFailure().build(() -> probe(api));
   }
 
   /** Reads the file. One that cannot be used is logged and deleted. */

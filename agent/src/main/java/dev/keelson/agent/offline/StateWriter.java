@@ -31,7 +31,7 @@ final class StateWriter implements AutoCloseable {
   private final StateFile file;
   private final SavedObjects saved;
   private final ApiClient client;
-  private final Worker worker = Workers.SYSTEM.named("offline state").build(this::run);
+  private final Worker worker = Workers.SYSTEM.named("offline state").dieOnFailure().build(this::run);
   private boolean failing;
   private boolean closed;
 

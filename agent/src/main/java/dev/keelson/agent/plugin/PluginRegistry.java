@@ -37,7 +37,8 @@ public final class PluginRegistry implements AutoCloseable {
   private final PluginDirectories directories;
   private final Map<String, PluginHandler> handlers;
   private final Worker worker =
-      Workers.SYSTEM.named("plugin registry").retryAfter(RETRY).cleanUp(this::cancelSockets).build(this::watch);
+      Workers.SYSTEM.named("plugin registry").dieOnFailure().retryAfter(RETRY).cleanUp(this::cancelSockets)
+          .build(this::watch);
   private final Map<Socket, Worker> sockets = new HashMap<>();
   private boolean reported;
 

@@ -3,7 +3,6 @@ package dev.keelson.agent.program;
 import dev.keelson.agent.node.Heartbeats;
 import dev.keelson.agent.node.NodeEvents;
 import dev.keelson.agent.node.StoredRegistration;
-import dev.keelson.agent.node.readiness.WorkerDeath;
 import dev.keelson.agent.offline.OfflineStart;
 import dev.keelson.agent.offline.StateFile;
 import dev.keelson.agent.pod.lifecycle.LostPods;
@@ -89,7 +88,7 @@ final class NodeOffline {
     reports.inherited().forEach(reports::offer); // now, or they would replace newer ones
     var _ = start.responded().thenRun(heartbeats::reportNow); // their own retries are seconds apart by then
     var since = ForwardClock.SYSTEM.instant();
-    var worker = Workers.SYSTEM.named("reconnection").onFailure(WorkerDeath::rethrow).start(() -> {
+    var worker = Workers.SYSTEM.named("reconnection").dieOnFailure().start(() -> {
       try {
         awaitRegistered(heartbeats);
         reports.flush(); // The API still has the pods' former addresses.

@@ -36,7 +36,7 @@ public final class RuntimeHealth implements NodeHealth, AutoCloseable {
   private final Cri cri;
   private final Supplier<Set<Pressure>> pressures;
   private final Readiness readiness;
-  private final Worker worker = Workers.SYSTEM.named("node health").build(this::check);
+  private final Worker worker = Workers.SYSTEM.named("node health").dieOnFailure().build(this::check);
 
   /** These two are set before the worker starts, and not again. */
   private Runnable changed = () -> { };

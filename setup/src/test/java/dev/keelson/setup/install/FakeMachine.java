@@ -162,9 +162,13 @@ final class FakeMachine extends FakeProbe implements Host, Systemd, Cluster {
 
       @Override
       public void pause(Duration length) {
-        elapsed = elapsed.plus(length);
+        advance(length);
       }
     };
+  }
+
+  void advance(Duration time) {
+    elapsed = elapsed.plus(time);
   }
 
   @Override

@@ -194,7 +194,7 @@ final class InstallerTest {
   @Test
   void init_again_replaces_only_an_expired_node_token() throws Exception {
     var first = joinLines(machine.run("init"));
-    machine.sleep(Duration.ofDays(2));
+    machine.advance(Duration.ofDays(2));
     var second = joinLines(machine.run("init"));
     assertEquals(first.getFirst(), second.getFirst());
     assertNotEquals(first.getLast(), second.getLast());
@@ -410,7 +410,7 @@ final class InstallerTest {
   @Test
   void a_node_repeats_its_join_with_an_expired_token_and_takes_a_new_one() throws Exception {
     machine.run("join", nodeTicket);
-    machine.sleep(Duration.ofDays(2));
+    machine.advance(Duration.ofDays(2));
     machine.changes.clear();
     machine.run("join", nodeTicket);
     machine.run("join");
@@ -545,7 +545,7 @@ final class InstallerTest {
 
   @Test
   void init_creates_no_cluster_with_a_clock_that_was_never_set() {
-    machine.sleep(Duration.ofSeconds(-machine.now().getEpochSecond()));
+    machine.advance(Duration.ofSeconds(-machine.now().getEpochSecond()));
     var refused = assertThrows(UserError.class, () -> machine.run("init"));
     assertTrue(String.valueOf(refused.getMessage()).contains("clock says 1970-01-01"), refused::getMessage);
     assertFalse(Files.exists(machine.layout.config()));

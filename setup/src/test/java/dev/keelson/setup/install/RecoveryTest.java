@@ -390,7 +390,7 @@ final class RecoveryTest {
     refused("has not been set up", "rejoin", cluster.ticket(token));
     machine.run("join", cluster.ticket(JoinToken.forNodes(new SecureRandom())));
     var certificate = files().nodeCredentials().orElseThrow().identity().certificate();
-    machine.sleep(Duration.ofDays(400));
+    machine.advance(Duration.ofDays(400));
     changeAddress();
     refused("token has expired", "rejoin");
 

@@ -39,7 +39,7 @@ final class AddressProbe implements AutoCloseable {
   private final Runnable changed;
   private final Map<InetAddress, Target> targets = new HashMap<>();
   private final Map<Frames, NeighbourSocket> sockets = new EnumMap<>(Frames.class);
-  private final Worker worker = Workers.SYSTEM.named("address probe").build(this::round);
+  private final Worker worker = Workers.SYSTEM.named("address probe").dieOnFailure().build(this::round);
   private Optional<Device.Card> card = Optional.empty();
   private Optional<Neighbours> neighbours = Optional.empty();
   /** Only an idle worker is woken, because an early round would count the pending probes as missed. */

@@ -93,7 +93,7 @@ public final class RuleSync implements AutoCloseable {
     this.clock = clock;
     this.reporter = reporter;
     this.time = workers.clock();
-    this.worker = workers.named("rules of " + name).build(this::run);
+    this.worker = workers.named("rules of " + name).dieOnFailure().build(this::run);
   }
 
   /** Starts when {@code known} completes, that is, when all input for the rules is available. */

@@ -53,7 +53,7 @@ public final class PeerMonitor implements AutoCloseable {
   private final Listener listener;
   private final Runnable silence;
   private final Worker worker =
-      Workers.SYSTEM.named("peer monitor").backoff(BACKOFF).cleanUp(this::release).build(this::run);
+      Workers.SYSTEM.named("peer monitor").dieOnFailure().backoff(BACKOFF).cleanUp(this::release).build(this::run);
   private final AtomicBoolean nodesChanged = new AtomicBoolean(true);
   private final Map<Target, PeerPath> paths = new ConcurrentHashMap<>();
   private final ProbeListeners listeners;

@@ -37,7 +37,7 @@ final class PeerPath implements AutoCloseable {
   private final Time time;
   private final Listener listener;
   private final KernelProbe probe = KernelProbe.USUAL.with(this::socket);
-  private final Worker worker = Workers.SYSTEM.named("peer path").build(this::watch);
+  private final Worker worker = Workers.SYSTEM.named("peer path").dieOnFailure().build(this::watch);
   private volatile Reachability verdict = Reachability.UNKNOWN;
   private int misses;
   private boolean bound;

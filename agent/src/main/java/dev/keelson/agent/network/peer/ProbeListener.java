@@ -33,7 +33,8 @@ final class ProbeListener implements AutoCloseable {
   private final ServerSocketChannel socket;
   private final Predicate<InetAddress> isPeer;
   private final Map<InetAddress, SocketChannel> held = new HashMap<>();
-  private final Worker worker = Workers.SYSTEM.named("probe listener").cleanUp(this::release).build(this::accept);
+  private final Worker worker = Workers.SYSTEM.named("probe listener").dieOnFailure().cleanUp(this::release)
+      .build(this::accept);
 
   private ProbeListener(ServerSocketChannel socket, Predicate<InetAddress> isPeer) {
     this.socket = socket;

@@ -49,7 +49,7 @@ final class PathProbe implements AutoCloseable {
   private final SecureRandom random = new SecureRandom();
   private final Map<InetAddress, Target> targets = new ConcurrentHashMap<>();
   private final Map<InetSocketAddress, DatagramSocket> sockets = new ConcurrentHashMap<>();
-  private final Worker sender = Workers.SYSTEM.named("path probe").build(this::beginRound);
+  private final Worker sender = Workers.SYSTEM.named("path probe").dieOnFailure().build(this::beginRound);
   private long nonce;
   private boolean inRound;
   private boolean periodHasPassed = true;
@@ -139,7 +139,7 @@ final class PathProbe implements AutoCloseable {
         if (!sockets.containsKey(local)) {
           var socket = tools.inside(() -> new DatagramSocket(local));
           sockets.put(local, socket);
-          Workers.SYSTEM.named("path probe receiver").start(() -> receive(socket, path));
+          Workers.SYSTEM.named("path probe receiver").dieOnFailure().start(() -> receive(socket, path));
         }
       }
     }

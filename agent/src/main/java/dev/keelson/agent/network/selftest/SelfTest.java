@@ -43,7 +43,7 @@ public final class SelfTest implements AutoCloseable {
   private final InstantSource clock;
   private final RandomGenerator random;
   private final Worker worker =
-      Workers.SYSTEM.named("self-test").cleanUp(this::release).build(() -> Next.after(step()));
+      Workers.SYSTEM.named("self-test").dieOnFailure().cleanUp(this::release).build(() -> Next.after(step()));
   private Optional<TestPods> pods = Optional.empty();
   private Optional<PodBridge> attached = Optional.empty();
   private int failedRounds;

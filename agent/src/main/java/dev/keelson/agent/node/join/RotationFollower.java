@@ -29,7 +29,8 @@ public final class RotationFollower implements AutoCloseable {
   private final ObjectKey node;
   private final ApiClient client;
   private final Adoption adoption;
-  private final Worker worker = Workers.SYSTEM.named("key rotation").backoff(BACKOFF).build(this::follow);
+  private final Worker worker = Workers.SYSTEM.named("key rotation").dieOnFailure().backoff(BACKOFF)
+      .build(this::follow);
   private volatile Annotations annotations = new Annotations("", "");
 
   private record Annotations(String wanted, String used) {}

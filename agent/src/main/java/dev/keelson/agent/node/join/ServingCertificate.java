@@ -52,7 +52,7 @@ public final class ServingCertificate implements AutoCloseable {
   private final Settings settings;
   private final ApiClient client;
   private final InstantSource clock;
-  private final Worker worker = Workers.SYSTEM.named("serving certificate").build(this::maintain);
+  private final Worker worker = Workers.SYSTEM.named("serving certificate").dieOnFailure().build(this::maintain);
   private final LongAdder renewalErrors = new LongAdder();
   private volatile Optional<Identity> signed;
   /** The cluster's CAs after a rotation, the one that signs first; empty before. */

@@ -20,9 +20,4 @@ public final class WorkerDeath {
       }
     };
   }
-
-  /** A worker that has this as its {@code onFailure} dies of an exception, and does not retry. */
-  public static void rethrow(Exception failed) {
-    throw failed instanceof RuntimeException unchecked ? unchecked : new IllegalStateException(failed);
-  }
 }

@@ -83,7 +83,7 @@ public final class Reports implements AutoCloseable {
       ApiClient client, int inFlightMax, InstantSource clock, Optional<UnsentReports> unsent) {
     var reports = new Reports(client, clock, unsent);
     for (int i = 0; i < inFlightMax; i++) {
-      reports.workers.add(Workers.SYSTEM.named("pod status").build(reports::work));
+      reports.workers.add(Workers.SYSTEM.named("pod status").dieOnFailure().build(reports::work));
     }
     reports.workers.forEach(Worker::start);
     return reports;

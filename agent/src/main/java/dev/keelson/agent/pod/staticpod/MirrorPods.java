@@ -43,7 +43,7 @@ public final class MirrorPods implements AutoCloseable {
   private final Map<ObjectKey, Pod> pods = new ConcurrentHashMap<>();
   private final Map<ObjectKey, Report> newest = new ConcurrentHashMap<>();
   private final Map<ObjectKey, Pod> mirrors = new ConcurrentHashMap<>();
-  private final Worker worker = Workers.SYSTEM.named("mirror-pods").build(this::work);
+  private final Worker worker = Workers.SYSTEM.named("mirror-pods").dieOnFailure().build(this::work);
 
   private MirrorPods(ApiClient client, Supplier<Optional<Node>> node, BiConsumer<ObjectKey, Report> reports,
       InstantSource clock) {

@@ -40,7 +40,8 @@ public final class StaticPods implements AutoCloseable {
   /** This is set before the worker starts, and not again. */
   private Runner runner = (_, _) -> { };
 
-  private final Worker worker = Workers.SYSTEM.named("static-pods").firstAfter(LOOK_PERIOD).build(this::follow);
+  private final Worker worker = Workers.SYSTEM.named("static-pods").dieOnFailure().firstAfter(LOOK_PERIOD)
+      .build(this::follow);
 
   /** Runs pods. Receives static pods in the same way as pods from an informer. */
   @FunctionalInterface

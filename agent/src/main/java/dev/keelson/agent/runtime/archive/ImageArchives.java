@@ -4,7 +4,6 @@ import static java.nio.file.StandardWatchEventKinds.ENTRY_CREATE;
 import static java.nio.file.StandardWatchEventKinds.ENTRY_DELETE;
 import static java.nio.file.StandardWatchEventKinds.ENTRY_MODIFY;
 
-import dev.keelson.agent.node.readiness.WorkerDeath;
 import dev.keelson.base.worker.Next;
 import dev.keelson.base.worker.Worker;
 import dev.keelson.base.worker.Workers;
@@ -34,7 +33,7 @@ public final class ImageArchives implements AutoCloseable {
   private final Path directory;
   private final ArchiveImports imports;
   private final CountDownLatch imported = new CountDownLatch(1);
-  private final Worker worker = Workers.SYSTEM.named("image archives").onFailure(WorkerDeath::rethrow)
+  private final Worker worker = Workers.SYSTEM.named("image archives").dieOnFailure()
       .cleanUp(this::closeWatch).build(this::run);
   private Optional<WatchService> watch = Optional.empty();
 

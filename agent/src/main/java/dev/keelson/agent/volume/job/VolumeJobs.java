@@ -57,7 +57,7 @@ public final class VolumeJobs implements VolumeService, AutoCloseable {
     this.stock = new Stock(copies, clock);
     this.table = new JobTable(this::run, clock, Workers.SYSTEM);
     this.cleanups = new WorkQueue<>(clock, Backoff.USUAL);
-    this.cleaner = Workers.SYSTEM.named("volume cleanup").build(this::cleanUpNext);
+    this.cleaner = Workers.SYSTEM.named("volume cleanup").dieOnFailure().build(this::cleanUpNext);
   }
 
   /**

@@ -17,7 +17,7 @@ final class WorkerDeathTest {
   void the_death_of_a_worker_is_a_fault_and_that_of_another_thread_is_not() throws Exception {
     handler.uncaughtException(Thread.currentThread(), new IllegalStateException("broken"));
     var workerThread = new CompletableFuture<Thread>();
-    Workers.SYSTEM.named("w").onFailure(WorkerDeath::rethrow).start(() -> {
+    Workers.SYSTEM.named("w").dieOnFailure().start(() -> {
       Thread.currentThread().setUncaughtExceptionHandler(handler);
       workerThread.complete(Thread.currentThread());
       throw new IllegalStateException("broken");

@@ -13,7 +13,6 @@ import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.storage.ObjectStore;
 import dev.keelson.orchestrator.storage.StoreChange;
 import dev.keelson.orchestrator.storage.StoreWatch;
-import java.lang.ref.Reference;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -206,7 +205,7 @@ final class Feed implements AutoCloseable {
   /** Authorization and informers want the same trees next, and entries do not keep theirs alive. */
   private static void hold(List<Object> trees) {
     Workers.SYSTEM.named("hold-trees").firstAfter(Limits.TREES_HELD).start(() -> {
-      Reference.reachabilityFence(trees);
+      trees.clear();
       return Next.done();
     });
   }
