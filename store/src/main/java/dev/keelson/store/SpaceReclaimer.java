@@ -1,18 +1,25 @@
 package dev.keelson.store;
 
+import dev.keelson.base.time.Time;
+import dev.keelson.base.worker.Next;
+import dev.keelson.base.worker.Worker;
+import dev.keelson.base.worker.Workers;
+import dev.keelson.store.loop.WorkerEnd;
 import dev.keelson.store.model.StoreFailure;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.concurrent.Semaphore;
+import java.time.temporal.ChronoUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Returns the space of compacted history to the disk, on a thread of its own. RocksDB drops deleted rows only when
- * further writes make it merge their files, which never happens in a store that is idle or refuses writes.
+ * Returns the space of compacted history to the disk. RocksDB drops deleted rows only when further writes make it merge
+ * their files, which never happens in a store that is idle or refuses writes.
+ *
+ * <p>The worker "store-reclaimer" owns the mutable fields; other threads only wake it and set the listener.
  */
 final class SpaceReclaimer implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(SpaceReclaimer.class);
@@ -29,10 +36,12 @@ final class SpaceReclaimer implements AutoCloseable {
 
   private final Store store;
   private final Path directory;
-  private final Semaphore requests = new Semaphore(0);
-  private final Thread thread = Thread.ofPlatform().name("store-reclaimer").daemon().unstarted(this::work);
+  private final Time clock = Workers.SYSTEM.clock();
+  private final Worker worker = Workers.SYSTEM.named("store-reclaimer").onPlatformThread()
+      .firstAfter(ChronoUnit.FOREVER.getDuration()).build(this::reclaimAfterPause);
   private final AtomicReference<Runnable> shrunk = new AtomicReference<>(() -> { });
-  private long removedAtRewrite; // the thread's
+  private long removedAtRewrite;
+  private long pausedUntilNanos = clock.monotonicNanos();
 
   /** @param removedBytes how much history was removed before */
   SpaceReclaimer(Store store, Path directory, long removedBytes) {
@@ -42,7 +51,7 @@ final class SpaceReclaimer implements AutoCloseable {
   }
 
   void start() {
-    thread.start();
+    worker.start();
   }
 
   void whenShrunk(Runnable listener) {
@@ -51,38 +60,25 @@ final class SpaceReclaimer implements AutoCloseable {
 
   /** History has been compacted. Never blocks. */
   void request() {
-    requests.release();
+    worker.wake();
   }
 
   /** A rewrite that is under way must be cancelled before. */
   @Override
   public void close() {
-    thread.interrupt();
-    boolean interrupted = false;
-    while (thread.isAlive()) {
-      try {
-        thread.join();
-      } catch (InterruptedException e) {
-        interrupted = true;
-      }
-    }
-    if (interrupted) {
-      Thread.currentThread().interrupt();
-    }
+    worker.cancel();
+    WorkerEnd.await(worker);
   }
 
-  private void work() {
-    try {
-      while (true) {
-        requests.acquire();
-        requests.drainPermits();
-        if (reclaim()) {
-          Thread.sleep(PAUSE);
-        }
-      }
-    } catch (InterruptedException closed) {
-      Thread.currentThread().interrupt();
+  private Next reclaimAfterPause() throws InterruptedException {
+    long left = pausedUntilNanos - clock.monotonicNanos();
+    if (left > 0) {
+      return Next.after(Duration.ofNanos(left));
     }
+    if (reclaim()) {
+      pausedUntilNanos = clock.monotonicNanos() + PAUSE.toNanos();
+    }
+    return Next.idle();
   }
 
   private boolean reclaim() throws InterruptedException {

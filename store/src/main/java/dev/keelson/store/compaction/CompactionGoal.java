@@ -39,23 +39,11 @@ final class CompactionGoal {
     change(() -> failure = cause);
   }
 
-  boolean isPending() {
+  /** Returns the goal, unless it has been reached or compaction has failed. */
+  OptionalLong pending() {
     lock.lock();
     try {
-      return done < goal && failure == null;
-    } finally {
-      lock.unlock();
-    }
-  }
-
-  /** Waits for work; returns empty when the store closes. */
-  OptionalLong next() throws InterruptedException {
-    lock.lock();
-    try {
-      while (!stopped && done >= goal) {
-        moved.await();
-      }
-      return stopped ? OptionalLong.empty() : OptionalLong.of(goal);
+      return done < goal && failure == null ? OptionalLong.of(goal) : OptionalLong.empty();
     } finally {
       lock.unlock();
     }

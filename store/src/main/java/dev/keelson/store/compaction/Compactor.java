@@ -1,39 +1,44 @@
 package dev.keelson.store.compaction;
 
+import dev.keelson.base.worker.Next;
+import dev.keelson.base.worker.Worker;
+import dev.keelson.base.worker.Workers;
 import dev.keelson.store.engine.Engine;
+import dev.keelson.store.loop.WorkerEnd;
 import dev.keelson.store.model.StoreFailure;
 import java.util.OptionalLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Removes compacted rows from disk, on a thread of its own. */
+/** Removes compacted rows from disk. The worker "store-compactor" runs the steps; all methods are for any thread. */
 public final class Compactor implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Compactor.class);
 
   private final CompactionStep step;
   private final CompactionGoal goal;
-  private final Thread thread;
+  private final Worker worker;
 
   private Compactor(Engine engine, long compactedTo) {
     step = new CompactionStep(engine);
     goal = new CompactionGoal(compactedTo, step.done());
-    thread = Thread.ofPlatform().name("store-compactor").daemon().unstarted(this::work);
+    worker = Workers.SYSTEM.named("store-compactor").onPlatformThread().build(this::compact);
   }
 
   /** Continues an interrupted compaction. {@code engine} must stay open until {@link #close}. */
   public static Compactor start(Engine engine, long compactedTo) {
     var compactor = new Compactor(engine, compactedTo);
-    compactor.thread.start();
+    compactor.worker.start();
     return compactor;
   }
 
   public void compactTo(long revision) {
     goal.raise(revision);
+    worker.wake();
   }
 
   /** Whether compacted history is still being removed. */
   public boolean isBusy() {
-    return goal.isPending();
+    return goal.pending().isPresent();
   }
 
   /** See {@link dev.keelson.store.row.Usage}. */
@@ -46,34 +51,27 @@ public final class Compactor implements AutoCloseable {
     goal.await();
   }
 
-  /** Returns when the thread no longer touches the engine, which is after one step at most. */
+  /** Returns when the worker no longer touches the engine, which is after one step at most. */
   @Override
   public void close() {
     goal.stop();
-    boolean interrupted = false;
-    while (thread.isAlive()) {
-      try {
-        thread.join();
-      } catch (InterruptedException e) {
-        interrupted = true;
-      }
-    }
-    if (interrupted) {
-      Thread.currentThread().interrupt();
-    }
+    worker.cancel();
+    WorkerEnd.await(worker);
   }
 
-  private void work() {
+  private Next compact() {
+    OptionalLong revision = goal.pending();
+    if (revision.isEmpty()) {
+      return Next.idle();
+    }
     try {
-      for (OptionalLong next = goal.next(); next.isPresent(); next = goal.next()) {
-        step.run(next.getAsLong());
-        goal.done(step.done());
-      }
+      step.run(revision.getAsLong());
+      goal.done(step.done());
+      return Next.now();
     } catch (RuntimeException e) {
       LOG.error("compaction failed; it will resume after a restart", e);
       goal.fail(new StoreFailure("compaction stopped: " + e.getMessage(), e));
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
+      return Next.done();
     }
   }
 }

@@ -1,0 +1,24 @@
+package dev.keelson.store.loop;
+
+import dev.keelson.base.worker.Worker;
+import java.time.Duration;
+
+/** Waits for a worker that uses RocksDB. Closing the database under it would crash the process. Any thread. */
+public final class WorkerEnd {
+  private WorkerEnd() {}
+
+  /** Has no time limit. An interrupt stays pending, and does not end the wait. */
+  public static void await(Worker worker) {
+    boolean interrupted = false;
+    while (!worker.hasEnded()) {
+      try {
+        var _ = worker.awaitEnd(Duration.ofDays(1));
+      } catch (InterruptedException _) {
+        interrupted = true;
+      }
+    }
+    if (interrupted) {
+      Thread.currentThread().interrupt();
+    }
+  }
+}
