@@ -44,6 +44,7 @@ final class LogMachine extends BaseStateMachine {
   /** Up to here the state is on disk, and the log need not be replayed. */
   private final AtomicReference<LogPosition> durable;
   private final AtomicReference<@Nullable TermIndex> unfinished = new AtomicReference<>();
+  private final AtomicReference<@Nullable Thread> logWorker = new AtomicReference<>();
 
   /** What the replica wants to know. Must not block. */
   interface Events {
@@ -146,6 +147,7 @@ final class LogMachine extends BaseStateMachine {
   /** Ratis is about to fsync entries. The file's directory entry must be on disk too, or they could be lost. */
   @Override
   public CompletableFuture<Void> flush(long index) {
+    logWorker.set(Thread.currentThread());
     failpoints.accept(Failpoint.BEFORE_FSYNC);
     try {
       RatisInternals ratis = internals.get();
@@ -156,6 +158,11 @@ final class LogMachine extends BaseStateMachine {
     } catch (IOException failed) {
       return CompletableFuture.failedFuture(failed);
     }
+  }
+
+  /** Whether the caller is Ratis' log worker, which calls {@link #flush} before it reports a write as complete. */
+  boolean onLogWorker() {
+    return Thread.currentThread().equals(logWorker.get());
   }
 
   @Override

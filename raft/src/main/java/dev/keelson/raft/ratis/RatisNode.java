@@ -8,7 +8,6 @@ import dev.keelson.raft.disk.LogFiles;
 import dev.keelson.raft.leadership.MemberRole;
 import dev.keelson.raft.membership.Configuration;
 import dev.keelson.raft.ratis.internal.RatisInternals;
-import dev.keelson.raft.ratis.internal.WriteBuffer;
 import dev.keelson.raft.ratis.rpc.LeaderAppends;
 import dev.keelson.raft.ratis.rpc.MemberIds;
 import dev.keelson.raft.ratis.rpc.PeerRpc;
@@ -76,7 +75,7 @@ final class RatisNode implements AutoCloseable {
       ReplicaSettings settings, LogMachine machine, PeerRpc.Parts parts, LogFiles.Contents contents)
       throws IOException {
     ExitUtils.disableSystemExit(); // or a port taken in the last millisecond ends the process without a word
-    WriteBuffer.prepare();
+    RatisInternals.requireAll();
     Parameters parameters = new Parameters();
     parameters.put(PeerRpc.Parts.KEY, parts, PeerRpc.Parts.class);
     RaftGroupId group = RaftGroupId.valueOf(group(settings.clusterId()));
@@ -90,7 +89,7 @@ final class RatisNode implements AutoCloseable {
         .build();
     try {
       RaftServer.Division division = server.getDivision(group);
-      parts.steps().takeOver(division);
+      parts.steps().takeOver(division, machine::onLogWorker);
       parts.appenders().lead(division);
       return new RatisNode(server, division, machine, parts, settings.directory());
     } catch (IOException | RuntimeException refused) {
@@ -113,7 +112,7 @@ final class RatisNode implements AutoCloseable {
       RatisInternals internals = new RatisInternals(division, machine::apply);
       machine.start(internals);
       appends.start(internals);
-    } catch (IOException | ReflectiveOperationException | RuntimeException refused) {
+    } catch (IOException | RuntimeException refused) {
       server.close();
       parts.peerListener().close();
       throw doesNotStart(directory, refused);
@@ -261,7 +260,7 @@ final class RatisNode implements AutoCloseable {
 
   @Override
   public void close() throws IOException {
-    CacheEviction.end(division.getRaftLog());
+    RatisInternals.stopCacheEviction(division.getRaftLog());
     server.close();
   }
 

@@ -93,12 +93,6 @@ final class LeadershipTest {
     }
   }
 
-  /** Its reflection fails silently, for example after an upgrade of Ratis. */
-  @Test
-  void ratis_has_the_method_that_starts_an_election_early() throws Exception {
-    assertEquals(void.class, Campaign.changeToCandidate().getReturnType());
-  }
-
   @Test
   void the_leader_reports_a_member_that_has_stopped_until_it_is_back() throws Exception {
     try (TestCluster cluster = TestCluster.hasty(3, directory)) {

@@ -18,5 +18,5 @@ public interface DirectLog {
   void commit(long index, long term);
 
   /** Runs {@code handler} on the log worker after each fsync. If it returns false, Ratis is notified as usual. */
-  void afterFlush(BooleanSupplier handler) throws ReflectiveOperationException;
+  void afterFlush(BooleanSupplier handler);
 }

@@ -1,7 +1,7 @@
 package dev.keelson.raft.ratis.rpc;
 
+import dev.keelson.raft.ratis.internal.RatisInternals;
 import java.io.IOException;
-import java.lang.reflect.Method;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.protocol.RaftGroupId;
@@ -11,8 +11,6 @@ import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.leader.LeaderState;
 import org.apache.ratis.util.LifeCycle;
 import org.apache.ratis.util.ProtoUtils;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Decides when a new member starts to take part in elections: as soon as its own configuration gives it a vote.
@@ -20,11 +18,9 @@ import org.slf4j.LoggerFactory;
  * <p>Ratis leaves that to the leader, whose appends say "initializing" until the new member has caught up. But it never
  * ends that state for learners: after their promotion they counted for the majority, but neither voted nor led. And a
  * new leader ends it too early: a learner would start an election without having a vote, and Ratis terminates a member
- * that does.
+ * that does. The replica's loop calls both methods.
  */
 final class ElectionGate {
-  private static final Logger LOG = LoggerFactory.getLogger(ElectionGate.class);
-
   private ElectionGate() {}
 
   /** The request as this member has to take it. */
@@ -50,15 +46,8 @@ final class ElectionGate {
   static void settle(RaftServer.Division leader, LeaderState state, FollowerInfo follower) {
     if (state.isFollowerBootstrapping(follower)
         && leader.getRaftConf().getPeer(follower.getId(), RaftPeerRole.FOLLOWER, RaftPeerRole.LISTENER) != null) {
-      try {
-        Method settle = follower.getClass().getDeclaredMethod("catchUp");
-        settle.setAccessible(true);
-        synchronized (leader) { // Ratis holds this lock while it counts the new members
-          settle.invoke(follower);
-        }
-      } catch (ReflectiveOperationException | RuntimeException other) {
-        LOG.debug("failed to mark {} as caught up; it counts as new until the next election: {}", follower,
-            other.toString());
+      synchronized (leader) { // Ratis holds this lock while it counts the new members
+        RatisInternals.markCaughtUp(follower);
       }
     }
   }

@@ -1,17 +1,16 @@
 package dev.keelson.raft.ratis.rpc;
 
+import dev.keelson.raft.ratis.internal.RatisInternals;
 import dev.keelson.store.loop.Loop;
-import java.lang.reflect.Field;
 import java.util.List;
 import java.util.concurrent.AbstractExecutorService;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.util.function.CheckedSupplier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Executes the last step of appends and heartbeats on a follower on the replica's loop, which has received the request
@@ -22,11 +21,6 @@ import org.slf4j.LoggerFactory;
  * server. Other tasks still go to the pool, because they may wait for other members.
  */
 public final class FollowerSteps {
-  private static final Logger LOG = LoggerFactory.getLogger(FollowerSteps.class);
-
-  /** What Ratis calls the thread that brings entries to disk. */
-  private static final String LOG_THREAD = "SegmentedRaftLogWorker";
-
   private final Loop loop;
   private final AtomicReference<@Nullable Thread> taking = new AtomicReference<>();
 
@@ -44,32 +38,25 @@ public final class FollowerSteps {
     }
   }
 
-  /** Has no effect if a release of Ratis has another structure: then its own threads are used. */
-  public void takeOver(RaftServer.Division division) {
-    try {
-      Field pool = division.getClass().getDeclaredField("serverExecutor");
-      pool.setAccessible(true);
-      if (pool.get(division) instanceof ExecutorService others) {
-        pool.set(division, new Steps(others));
-      }
-    } catch (ReflectiveOperationException | RuntimeException other) {
-      LOG.info("failed to replace Ratis' append executor; using the default one: {}", other.toString());
-    }
+  /** Replaces the pool. {@code onLogWorker} says whether the calling thread is the one that writes Ratis' log. */
+  public void takeOver(RaftServer.Division division, BooleanSupplier onLogWorker) {
+    RatisInternals.wrapExecutor(division, others -> new Steps(others, onLogWorker));
   }
 
   private final class Steps extends AbstractExecutorService {
     private final ExecutorService others;
+    private final BooleanSupplier onLogWorker;
 
-    private Steps(ExecutorService others) {
+    private Steps(ExecutorService others, BooleanSupplier onLogWorker) {
       this.others = others;
+      this.onLogWorker = onLogWorker;
     }
 
     @Override
     public void execute(Runnable task) {
-      Thread current = Thread.currentThread();
-      if (current.equals(taking.get())) {
+      if (Thread.currentThread().equals(taking.get())) {
         task.run();
-      } else if (current.getName().endsWith(LOG_THREAD)) {
+      } else if (onLogWorker.getAsBoolean()) {
         loop.post(task);
       } else {
         others.execute(task);

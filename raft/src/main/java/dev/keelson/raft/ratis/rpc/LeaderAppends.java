@@ -55,7 +55,7 @@ public final class LeaderAppends implements LeaderLog {
     this.send = send;
   }
 
-  public void start(DirectLog ratis) throws ReflectiveOperationException {
+  public void start(DirectLog ratis) {
     ratis.afterFlush(commits::flushed);
     var properties = ratis.division().getRaftServer().getProperties();
     started.set(new Started(ratis, RaftServerConfigKeys.Log.Appender.bufferByteLimit(properties).getSizeInt()));

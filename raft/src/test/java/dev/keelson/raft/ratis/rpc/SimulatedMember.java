@@ -65,11 +65,7 @@ final class SimulatedMember {
 
   void start() {
     running.addAll(EnumSet.allOf(Runner.class));
-    try {
-      parts.appends.start(ratis);
-    } catch (ReflectiveOperationException impossible) {
-      throw new IllegalStateException(impossible);
-    }
+    parts.appends.start(ratis);
     running.clear();
   }
 
