@@ -1,5 +1,6 @@
 package dev.keelson.raft.ratis.rpc;
 
+import dev.keelson.base.worker.Threads;
 import dev.keelson.raft.disk.LogFiles;
 import dev.keelson.raft.membership.BlankMemberCheck;
 import dev.keelson.raft.wire.Link;
@@ -45,7 +46,10 @@ import org.apache.ratis.server.leader.LogAppender;
 import org.apache.ratis.thirdparty.com.google.protobuf.MessageLite;
 import org.apache.ratis.thirdparty.com.google.protobuf.Parser;
 
-/** Ratis' messages on our links. Ratis makes {@link Type} by its class name. */
+/**
+ * Carries Ratis' messages on our links. Ratis creates {@link Type} by its class name. Ratis' threads send requests. The
+ * replica's loop receives them, and starts a thread for each one that may block.
+ */
 public final class PeerRpc implements RaftServerRpc {
   /** As long as Ratis waits for an answer with its own transports. */
   private static final Duration ANSWER_MAX = Duration.ofSeconds(3);
@@ -104,7 +108,7 @@ public final class PeerRpc implements RaftServerRpc {
         request -> append(server, request, bytes.length)));
     parts.peerListener.on(Method.VOTE, bytes -> handle(
         RequestVoteRequestProto.parser(), bytes, RequestVoteRequestProto::getServerRequest,
-        request -> runBlocking(() -> votes.answer(request, server::requestVote))));
+        request -> runBlocking(() -> votes.answer(request, asked -> MembershipVotes.answer(server, asked)))));
     parts.peerListener.on(Method.ANNOUNCE_CHECKPOINT, bytes -> handle(
         InstallSnapshotRequestProto.parser(), bytes, InstallSnapshotRequestProto::getServerRequest,
         request -> runBlocking(() -> offers.pass(request, server::installSnapshot))));
@@ -245,7 +249,7 @@ public final class PeerRpc implements RaftServerRpc {
   /** What one of Ratis' blocking methods does, on a thread of its own: it may wait for the disk. */
   private static CompletableFuture<Payload> runBlocking(Blocking<? extends MessageLite> method) {
     CompletableFuture<Payload> answer = new CompletableFuture<>();
-    Thread.ofVirtual().name("raft-peer").start(() -> {
+    Threads.start("raft-peer", () -> {
       try {
         answer.complete(RaftMessages.payload(method.call()));
       } catch (IOException | RuntimeException refused) {
