@@ -10,7 +10,8 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * A lock on the state machine: either an entry is applied, or a checkpoint replaces the state.
+ * A lock on the state machine: either an entry is applied, or a checkpoint replaces the state. Ratis' applying thread
+ * applies entries, and the worker "raft-keeper" flushes and installs.
  *
  * <p>It trusts neither side: an entry that does not follow the last one, or that the state does not have afterwards,
  * ends the member before it acknowledges anything more.

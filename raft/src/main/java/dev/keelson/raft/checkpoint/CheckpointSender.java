@@ -1,5 +1,6 @@
 package dev.keelson.raft.checkpoint;
 
+import dev.keelson.base.worker.Threads;
 import dev.keelson.raft.wire.PartSink;
 import dev.keelson.store.command.Applier;
 import dev.keelson.store.command.LogPosition;
@@ -17,7 +18,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Creates a checkpoint on the leader and sends it file by file, no faster than the receiver reads. One at a time,
- * because it takes disk and network bandwidth from everything else.
+ * because it takes disk and network bandwidth from everything else. Each transfer has its own thread; the public
+ * methods are for any thread.
  */
 public final class CheckpointSender {
   private static final Logger LOG = LoggerFactory.getLogger(CheckpointSender.class);
@@ -39,7 +41,7 @@ public final class CheckpointSender {
       to.fail("another checkpoint is being sent");
       return;
     }
-    Thread.ofVirtual().name("raft-checkpoint").start(() -> run(inventory, to));
+    Threads.start("raft-checkpoint", () -> run(inventory, to));
   }
 
   public long sent() {

@@ -1,5 +1,8 @@
 package dev.keelson.raft.checkpoint;
 
+import dev.keelson.base.worker.Action;
+import dev.keelson.base.worker.Worker;
+import dev.keelson.base.worker.Workers;
 import dev.keelson.raft.FaultHandler;
 import dev.keelson.raft.apply.ApplierGate;
 import dev.keelson.raft.wire.Links;
@@ -11,10 +14,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
@@ -29,6 +28,9 @@ import org.slf4j.LoggerFactory;
  * entries. Entries that a connected member still needs are kept too, within a limit, so the log still has what follows
  * a checkpoint after its transfer. If it does not, the next transfer has only the files that are new since, so each is
  * shorter than the one before.
+ *
+ * <p>The worker "raft-keeper" flushes, purges and installs, and owns {@code lastFlushed}. The public methods are for
+ * any thread, unless they say otherwise.
  */
 public final class LogKeeper implements AutoCloseable {
   /**
@@ -46,8 +48,7 @@ public final class LogKeeper implements AutoCloseable {
   private static final Duration STOP_MAX = Duration.ofMillis(500);
   private static final Logger LOG = LoggerFactory.getLogger(LogKeeper.class);
 
-  private final ExecutorService thread =
-      Executors.newSingleThreadExecutor(Thread.ofPlatform().name("raft-keeper").daemon().factory());
+  private final Worker worker;
   private final ApplierGate gate;
   private final Links links;
   private final Staging staging;
@@ -59,7 +60,7 @@ public final class LogKeeper implements AutoCloseable {
   private final AtomicLong flushes = new AtomicLong();
   private final AtomicLong received = new AtomicLong();
   private volatile boolean usesReserve;
-  private LogPosition lastFlushed; // the keeper thread's
+  private LogPosition lastFlushed;
 
   /** The log, as far as this class touches it. */
   public interface Log {
@@ -83,6 +84,9 @@ public final class LogKeeper implements AutoCloseable {
     this.flushEntries = flushEntries;
     this.faults = faults;
     this.lastFlushed = gate.applied();
+    this.worker = Workers.SYSTEM.named("raft-keeper").onPlatformThread()
+        .onFailure(broken -> faults.fault("failed to flush the store to disk", broken))
+        .build();
   }
 
   /** An entry of that size has been applied. The applying thread. */
@@ -115,7 +119,7 @@ public final class LogKeeper implements AutoCloseable {
    *     implies about proposals does not hold for those in the new state
    */
   public CompletableFuture<LogPosition> install(long leaderId, Consumer<LogPosition> installed) {
-    return CompletableFuture.supplyAsync(() -> replace(leaderId, installed), thread);
+    return CompletableFuture.supplyAsync(() -> replace(leaderId, installed), task -> soon(task::run));
   }
 
   /** Lets a checkpoint take half of the space that stays free otherwise, when the majority needs this member. */
@@ -133,9 +137,9 @@ public final class LogKeeper implements AutoCloseable {
 
   @Override
   public void close() {
-    thread.shutdownNow();
+    worker.cancel();
     try {
-      if (!thread.awaitTermination(STOP_MAX.toMillis(), TimeUnit.MILLISECONDS)) {
+      if (!worker.awaitEnd(STOP_MAX)) {
         LOG.warn("timed out waiting for the flush and checkpoint thread to stop");
       }
     } catch (InterruptedException _) {
@@ -143,29 +147,10 @@ public final class LogKeeper implements AutoCloseable {
     }
   }
 
-  @FunctionalInterface
-  private interface Step {
-    void run() throws IOException;
-  }
-
-  private void soon(Step step) {
-    try {
-      thread.execute(() -> run(step));
-    } catch (RejectedExecutionException stopping) {
-      LOG.debug("flush skipped during shutdown; the unflushed changes are in the Raft log", stopping);
-    }
-  }
-
-  private void run(Step step) {
-    try {
-      step.run();
-    } catch (IOException | RuntimeException broken) {
-      if (thread.isShutdown()) {
-        LOG.info("flush interrupted by shutdown; the unflushed changes are in the Raft log: {}", broken.toString());
-      } else {
-        faults.fault("failed to flush the store to disk", broken);
-      }
-    }
+  /** The thread starts with the first step. A step that a shutdown drops loses nothing that is not in the Raft log. */
+  private void soon(Action step) {
+    worker.start();
+    worker.post(step);
   }
 
   private void flush(Log log) throws IOException {

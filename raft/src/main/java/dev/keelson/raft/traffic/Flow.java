@@ -8,7 +8,7 @@ import java.util.Deque;
 
 /**
  * Requests in one direction. The rates are those of the last few requests, as in etcd, and 0 after a second without
- * any.
+ * any. Any thread may call it.
  */
 final class Flow {
   /** As many as etcd looks at. */

@@ -4,7 +4,7 @@ import dev.keelson.raft.AppendFigures;
 import java.util.ArrayDeque;
 import java.util.Deque;
 
-/** Measures how fast one follower responds. */
+/** Measures how fast one follower responds. Any thread may call it. */
 final class FollowerTimes {
   /** Far more than a leader has under way to one follower; what is older got no answer. */
   private static final int UNANSWERED_MAX = 1_024;

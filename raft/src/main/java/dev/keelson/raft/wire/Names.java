@@ -1,5 +1,6 @@
 package dev.keelson.raft.wire;
 
+import dev.keelson.base.worker.Threads;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.List;
@@ -33,7 +34,7 @@ final class Names {
         return earlier;
       }
       // The system's resolver would pin a virtual thread's carrier.
-      Thread.ofPlatform().daemon().name("resolve-" + host).start(() -> lookUp(host, lookup));
+      Threads.startPlatform("resolve-" + host, () -> lookUp(host, lookup));
       return lookup;
     }
   }

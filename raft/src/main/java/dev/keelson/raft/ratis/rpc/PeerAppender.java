@@ -30,8 +30,11 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Sends the leader's log to one follower: entries as soon as there are any, with several requests in flight (Raft
- * §10.2.1), and heartbeats otherwise. One of Ratis' threads runs {@link #run}; heartbeats may be sent from any thread,
- * and responses arrive on the replica's loop. Its lock keeps what is sent in order.
+ * §10.2.1), and heartbeats otherwise.
+ *
+ * <p>The replica's loop sends new entries and receives all responses. One of Ratis' threads runs {@link #run}, which
+ * sends what may block: old entries, offers of a checkpoint, and regular heartbeats. Any thread may send an additional
+ * heartbeat. The appender's lock keeps the requests in order.
  */
 final class PeerAppender extends LogAppenderBase {
   private static final Logger LOG = LoggerFactory.getLogger(PeerAppender.class);
@@ -55,14 +58,18 @@ final class PeerAppender extends LogAppenderBase {
   private final Appenders appenders;
   private final CheckpointOffer offer;
   private final EntryReader entryReader;
-  private final OpenRequests open = new OpenRequests();
   private final CommitNotices commitNotices;
   private final RaftRpcRequestProto head;
+
+  // The appender's lock guards these three.
+  private final OpenRequests open = new OpenRequests();
   private Timestamp lastComplete = Timestamp.currentTime();
   private long nextCall = 1;
+
+  /** Ratis' thread sets this while it offers a checkpoint, and during the pause that follows. */
   private volatile boolean offering;
 
-  /** The follower has stepped aside: it gets only heartbeats, until it accepts one. */
+  /** The follower has stepped aside: it gets only heartbeats, until it accepts one. Each response sets this. */
   private volatile boolean aside;
 
   PeerAppender(RaftServer.Division division, LeaderState state, FollowerInfo follower, Link link, Appenders appenders) {
@@ -263,7 +270,8 @@ final class PeerAppender extends LogAppenderBase {
     return confirmed == null ? newAppendEntriesRequest(nextCall++, true) : brief(List.of(), confirmed, nextCall++);
   }
 
-  private synchronized boolean mayBeBrief() {
+  /** The caller holds the lock. */
+  private boolean mayBeBrief() {
     return open.isAnswering() && lastComplete.elapsedTimeMs() < COMPLETE_EVERY_MILLIS
         && !getLeaderState().isFollowerBootstrapping(getFollower());
   }
@@ -347,6 +355,7 @@ final class PeerAppender extends LogAppenderBase {
     return true;
   }
 
+  /** The caller holds the lock. */
   private void send(AppendEntriesRequestProto request) {
     int count = request.getEntriesCount();
     OpenRequest sent = OpenRequest.of(request);

@@ -35,8 +35,8 @@ final class ReceivedOffers {
   private final Supplier<Member> member;
   private final AtomicBoolean saving = new AtomicBoolean();
   private volatile LogEntryProto saved = LogEntryProto.getDefaultInstance();
-  /** Of the leader that offered it; the entry itself has none. */
-  private volatile long savedTerm;
+  /** The term of the leader that offered {@code saved}. Only the thread that has set {@code saving} uses it. */
+  private long savedTerm;
 
   ReceivedOffers(Supplier<Member> member) {
     this.member = member;
