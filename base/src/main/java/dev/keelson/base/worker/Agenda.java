@@ -63,8 +63,7 @@ final class Agenda {
 
   synchronized Timer addTimer(Duration delay, Runnable action) {
     var timer = new Timer(after(delay), timersCreated++, action);
-    if (!closed) {
-      timers.add(timer);
+    if (!closed && timers.add(timer) && timers.first().equals(timer)) {
       notifyAll();
     }
     return timer;
