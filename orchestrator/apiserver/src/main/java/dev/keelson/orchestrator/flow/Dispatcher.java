@@ -11,7 +11,7 @@ import java.util.function.Function;
 
 /**
  * Divides the server's seats among the priority levels, and decides when a request starts. A level can always use its
- * nominal seats. Beyond them, it borrows what other levels may lend and do not use at that moment. Any thread.
+ * nominal seats. Beyond them, it borrows what other levels may lend and do not use at that moment. Thread-safe.
  */
 public final class Dispatcher {
   /** While requests wait, their deadlines and stalled requests are checked at this interval. */
@@ -162,7 +162,7 @@ public final class Dispatcher {
     }
   }
 
-  /** Of the levels that compete for borrowed seats, the one that uses the least part of its own goes first. */
+  /** Starts one queued request. If levels compete for seats, the one with the lowest {@link #load} wins. */
   private boolean startNext(long now) {
     Claim best = null;
     for (var level : levels.values()) {

@@ -79,7 +79,7 @@ final class FairQueues {
     return true;
   }
 
-  /** The request whose turn it is. */
+  /** Returns the request to start next, or null if none waits. */
   @Nullable Claim next() {
     Queue best = null;
     for (var queue : queues.values()) {
@@ -96,7 +96,7 @@ final class FairQueues {
         : one.virtualStart < other.virtualStart;
   }
 
-  /** The request starts. Like the methods below, this ignores requests that were never queued. */
+  /** Records that the request has started. Like the methods below, it ignores requests that were never queued. */
   void started(Claim claim) {
     var queue = size == 0 ? null : places.get(claim);
     if (queue != null) {

@@ -6,7 +6,7 @@ package dev.keelson.orchestrator.flow;
  * @param schema the name of its FlowSchema
  * @param level the name of its PriorityLevelConfiguration
  * @param distinguisher the user or the namespace, if the schema distinguishes by one
- * @param schemaUid for the response headers, like {@code levelUid}
+ * @param schemaUid the UID of the FlowSchema; sent in a response header, as is {@code levelUid}
  */
 public record Flow(String schema, String level, String distinguisher, String schemaUid, String levelUid) {
   /** The names of the mandatory schemas, and of their levels. */
@@ -15,6 +15,6 @@ public record Flow(String schema, String level, String distinguisher, String sch
 
   private static final String NOBODY = "00000000-0000-0000-0000-000000000000";
 
-  /** For requests that were not classified. */
+  /** The flow of requests that were not classified. */
   public static final Flow NONE = new Flow("", "", "", NOBODY, NOBODY);
 }

@@ -42,7 +42,7 @@ record FlowMatcher(String name, String uid, int precedence, String level, String
     }, uid, levelUid);
   }
 
-  /** Some users, and what of theirs is meant. A service account of any name ends with a colon. */
+  /** Matches subjects and their requests. In {@code users}, all service accounts of a namespace end with a colon. */
   record Rule(Set<String> users, Set<String> groups, List<Resources> resources, List<Paths> paths) {
     static Rule of(PolicyRulesWithSubjects rule) {
       var subjects = rule.subjects();
@@ -77,7 +77,7 @@ record FlowMatcher(String name, String uid, int precedence, String level, String
     }
   }
 
-  /** Requests for resources. */
+  /** Matches resource requests. */
   record Resources(
       Set<String> verbs, Set<String> groups, Set<String> resources, boolean cluster, Set<String> namespaces) {
     static Resources of(ResourcePolicyRule rule) {
@@ -91,7 +91,7 @@ record FlowMatcher(String name, String uid, int precedence, String level, String
     }
   }
 
-  /** Requests for anything else. */
+  /** Matches non-resource requests. */
   record Paths(Set<String> verbs, Set<String> paths) {
     static Paths of(NonResourcePolicyRule rule) {
       return new Paths(Set.copyOf(rule.verbs()), Set.copyOf(rule.nonResourceURLs()));

@@ -14,7 +14,7 @@ import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Metrics and debug pages, with kube-apiserver's names. Any thread. */
+/** Provides the metrics and debug pages of flow control, with kube-apiserver's names. Thread-safe. */
 public record FlowReports(Dispatcher dispatcher, Pacer pacer, Time time) {
   private static final String METRIC = "apiserver_flowcontrol_";
   private static final String PAGE = "/debug/api_priority_and_fairness/";
@@ -46,7 +46,7 @@ public record FlowReports(Dispatcher dispatcher, Pacer pacer, Time time) {
     return Family.labelled(METRIC + name, kind, help, () -> byFlow("", flow -> Map.of("", value.applyAsDouble(flow))));
   }
 
-  /** @param label a further one, whose values are the keys of {@code values}; empty for none */
+  /** Collects one series per schema, level and value of {@code label}, an additional label that may be empty. */
   private <T> Map<Map<String, String>, T> byFlow(String label, Function<FlowCounts, Map<String, T>> values) {
     return dispatcher.inspect(levels -> {
       var series = new HashMap<Map<String, String>, T>();
@@ -68,7 +68,7 @@ public record FlowReports(Dispatcher dispatcher, Pacer pacer, Time time) {
         .collect(Collectors.toMap(level -> Map.of("priority_level", level.name), value::applyAsDouble))));
   }
 
-  /** Plain text, by path. */
+  /** Returns the plain-text debug pages, by path. */
   public Map<String, Supplier<String>> pages() {
     return Map.of(
         PAGE + "dump_priority_levels", () -> ofEachLevel("PriorityLevelName, ActiveQueues, IsIdle, IsQuiescing,"
@@ -110,7 +110,7 @@ public record FlowReports(Dispatcher dispatcher, Pacer pacer, Time time) {
     return table(head, dispatcher.inspect(levels -> levels.stream().flatMap(rows).toList()));
   }
 
-  /** Clients choose paths and namespaces, so those must not be able to add rows or columns. */
+  /** Replaces commas and control characters, so that a client's path or namespace cannot add rows or columns. */
   private static String table(String head, List<List<Object>> rows) {
     return rows.stream()
         .map(row -> row.stream().map(cell -> cell.toString().replaceAll("[,\\p{Cntrl}]", "?"))

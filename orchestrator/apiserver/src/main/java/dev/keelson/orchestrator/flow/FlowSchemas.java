@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
 
-/** Finds the schema of a request: the matching one with the lowest precedence. Any thread may read. */
+/** Classifies a request by the matching FlowSchema of lowest precedence. Watches update it; any thread may read. */
 public final class FlowSchemas {
   /** No schema may precede that of the administrators, or they could be locked out. */
   private static final Comparator<FlowMatcher> ORDER =
@@ -52,7 +52,7 @@ public final class FlowSchemas {
     }
   }
 
-  /** Schemas whose level does not exist are skipped. */
+  /** Classifies a request. Skips schemas whose level does not exist. */
   public Flow of(User user, RequestInfo request) {
     for (var schema : ordered.get()) {
       var level = levels.get(schema.level());

@@ -7,12 +7,12 @@ import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.SequencedSet;
 
-/** A priority level: its seats, who occupies them, and who waits. Guarded by the dispatcher's lock. */
+/** A priority level: its seats, and its executing and queued requests. Guarded by the dispatcher's lock. */
 final class Level {
   /** A request that takes longer probably waits for a webhook, an aggregated API or a slow client. */
   static final long STALL_NANOS = Duration.ofMillis(500).toNanos();
 
-  /** kube-apiserver's measures for lists. */
+  /** kube-apiserver's constants for estimating the seats of a list. */
   private static final int BYTES_PER_SEAT = 100_000;
   private static final int WIDTH_MAX = 100;
   private static final double WIDTH_SHARE_MAX = 0.15;
@@ -21,7 +21,7 @@ final class Level {
   final FairQueues queues = new FairQueues();
   final Map<String, FlowCounts> bySchema = new HashMap<>();
   LevelSpec spec;
-  /** Its object has been deleted; it serves the requests that it has. */
+  /** Whether the PriorityLevelConfiguration was deleted. The level still serves its remaining requests. */
   boolean quiescing;
   int nominal;
   int lendable;
@@ -30,7 +30,7 @@ final class Level {
   int seats;
   int stalledSeats;
 
-  /** In the order of their start, until they end or stall. */
+  /** The executing requests that have not stalled, oldest first. */
   private final SequencedSet<Claim> recent = new LinkedHashSet<>();
   private final Map<Flow, Integer> stalled = new HashMap<>();
 
@@ -59,7 +59,7 @@ final class Level {
     return Math.clamp(Math.ceilDiv(bytes, BYTES_PER_SEAT), 1, Math.clamp(most, 1, WIDTH_MAX));
   }
 
-  /** The seats that it can lend now, or, if negative, those that it has borrowed. */
+  /** Returns the seats that this level can lend now. A negative number counts borrowed seats. */
   int spare() {
     int unused = Math.min(lendable, nominal - seats);
     return spec.exempt() || quiescing ? Math.max(0, unused) : unused;

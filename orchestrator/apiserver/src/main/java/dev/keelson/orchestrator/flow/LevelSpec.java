@@ -12,11 +12,11 @@ import java.util.OptionalInt;
  */
 record LevelSpec(boolean exempt, int shares, int lendablePercent, OptionalInt borrowingPercent, int queues,
     int handSize, int queueLengthLimit) {
-  /** The mandatory levels, until their objects have been read. */
+  /** The specs of the mandatory levels until their objects have been read. */
   static final LevelSpec EXEMPT = new LevelSpec(true, 0, 0, OptionalInt.empty(), 0, 0, 0);
   static final LevelSpec CATCH_ALL = new LevelSpec(false, 5, 0, OptionalInt.empty(), 0, 0, 0);
 
-  /** More than validation allows. */
+  /** The cap on the hand size; higher than validation allows. */
   private static final int HAND_MAX = 16;
 
   /** Values are clamped, because earlier versions stored them without a check. */

@@ -13,26 +13,27 @@ import java.util.concurrent.CompletableFuture;
  * Slows down a busy client while other clients use the server.
  *
  * <p>Seats cannot keep latency low: a few requests at a time already saturate the processors and the store's log, and
- * everybody else waits behind them there. So a client that keeps several requests outstanding for long gets a few
- * lanes, and a lane rests after each request. A client that is alone is never paced. Any thread.
+ * all other requests queue behind them. So a client that keeps several requests outstanding for long is limited to a
+ * few concurrency slots ("lanes"), and a lane stays idle for a while after each request. A client that is alone is
+ * never paced. Thread-safe.
  */
 public final class Pacer {
   /** A client is busy when it has used this much request time, beyond one request at a time. */
   static final long BUSY_NANOS = Duration.ofSeconds(10).toNanos();
 
-  /** The most that one request counts, and that usage exceeds {@link #BUSY_NANOS}. */
+  /** The maximum charge for one request, and the most by which usage can exceed {@link #BUSY_NANOS}. */
   private static final long CHARGE_MAX_NANOS = Duration.ofSeconds(1).toNanos();
 
   /** Each MiB of a list counts like a further request, so that one loop of large lists is busy too. */
   private static final int WEIGHT_MAX = 4;
 
-  /** Longer than the ten seconds between the heartbeats of a node in a small cluster. */
+  /** How long another client counts as active. Exceeds the 10 s between node heartbeats in a small cluster. */
   static final long COMPANY_NANOS = Duration.ofSeconds(15).toNanos();
 
-  /** A write takes one lane, because it mostly waits for the disk. A read computes all the time. */
+  /** A read uses the CPU throughout. A write takes only one lane, because it mostly waits for the disk. */
   static final int LANES_PER_READ = 4;
 
-  /** A lane rests this many times as long as its request took. */
+  /** A lane stays idle this many times as long as its request took. */
   static final int REST_FACTOR = 2;
 
   /** A lane is free after this time at the latest: its request may be waiting for a webhook that calls back. */
@@ -109,7 +110,7 @@ public final class Pacer {
     return turn;
   }
 
-  /** A request of a client that is never paced, but for which others are. */
+  /** Records a request of a client that is never paced itself, so that busy clients are paced in its favour. */
   public synchronized void note(Work work) {
     if (!work.isHealthCheck()) {
       noteQuiet(work, time.nanos());
@@ -123,7 +124,7 @@ public final class Pacer {
     }
   }
 
-  /** Other clients count once they have met the busy one. Nodes count in advance, because they always come back. */
+  /** Other clients count if active since this one became busy. Nodes count even before, since they always return. */
   private boolean isPaced(Account account, long now) {
     return account.busy && (now - lastNodeRequest < COMPANY_NANOS
         || (lastQuietRequest > account.busySince && now - lastQuietRequest < COMPANY_NANOS));
@@ -157,7 +158,7 @@ public final class Pacer {
     return rejected;
   }
 
-  /** For each client that is paced now: its user, its schema, and the number of its waiting requests. */
+  /** Returns one row per paced client: its user, its schema, and the number of its waiting requests. */
   synchronized List<List<Object>> pacedClients() {
     long now = time.nanos();
     var rows = new ArrayList<List<Object>>();

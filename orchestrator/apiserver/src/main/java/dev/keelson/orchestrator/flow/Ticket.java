@@ -2,9 +2,9 @@ package dev.keelson.orchestrator.flow;
 
 import java.util.concurrent.CompletableFuture;
 
-/** The place of a request, first in a queue and then among those that execute. Any thread. */
+/** The place of a request, first in a queue and then among those that execute. Thread-safe. */
 public interface Ticket extends AutoCloseable {
-  /** For a request that need not wait and occupies nothing. */
+  /** The ticket of a request that need not wait and occupies no seat. */
   Ticket FREE = new Ticket() {
     private final CompletableFuture<Verdict> admitted = CompletableFuture.completedFuture(Verdict.ADMITTED);
 
@@ -20,13 +20,13 @@ public interface Ticket extends AutoCloseable {
     public void close() {}
   };
 
-  /** Already complete if the request need not wait. */
+  /** Returns the verdict, which is already complete if the request need not wait. */
   CompletableFuture<Verdict> verdict();
 
   /** Leaves the queue. Does nothing once there is a verdict. */
   void cancel();
 
-  /** Gives up the place, whichever it is. May be called repeatedly. */
+  /** Leaves the queue or releases the seats. Idempotent. */
   @Override
   void close();
 }

@@ -5,10 +5,10 @@ import dev.keelson.orchestrator.user.User;
 import java.util.Set;
 
 /**
- * A request that asks to execute.
+ * A request as flow control sees it.
  *
  * @param bytes the estimated size of a list, or of the initial events of a watch; otherwise 0
- * @param deadline until when it may wait, by {@link Time#nanos}
+ * @param deadline the {@link Time#nanos} at which it stops waiting
  */
 public record Work(Flow flow, User user, RequestInfo info, long bytes, long deadline) {
   private static final Set<String> HEALTH_PATHS = Set.of("/healthz", "/livez", "/readyz");

@@ -15,10 +15,10 @@ import java.io.IOException;
 import java.util.Optional;
 
 /**
- * What is stored about a change, without the object.
+ * The stored description of a change, without the object.
  *
- * @param revision of the change; 0 until it is stored
- * @param result the version that the change made; for a delete, the one that it removed
+ * @param revision the revision of the change; 0 until it is stored
+ * @param result the version that the change produced; for a delete, the version that it removed
  * @param replaced the version before the change; empty for a create
  */
 public record ChangeRecord(long revision, Operation operation, Author author, Summary result,
@@ -34,7 +34,7 @@ public record ChangeRecord(long revision, Operation operation, Author author, Su
   /**
    * Identifies a version of an object.
    *
-   * @param version of the API
+   * @param version the API version
    * @param created the object's creationTimestamp, in seconds since the epoch
    * @param revision 0 in the result of a change
    * @param terminating whether the object has a deletionTimestamp
@@ -60,7 +60,7 @@ public record ChangeRecord(long revision, Operation operation, Author author, Su
     }
   }
 
-  /** Empty if the value is damaged or cannot be decrypted. */
+  /** Parses a stored record. Returns empty if it is corrupt or cannot be decrypted. */
   static Optional<ChangeRecord> decode(Stored stored) {
     try {
       var json = JSON.readTree(stored.value());
@@ -80,7 +80,7 @@ public record ChangeRecord(long revision, Operation operation, Author author, Su
         state.path("terminating").asBoolean());
   }
 
-  /** A record that is written with its change omits the revision, which is that of its own key. */
+  /** A record that is written with its change omits the revision, because the revision of its own key is the same. */
   byte[] encode() {
     var json = JSON.createObjectNode().put("operation", operation.name()).put("user", author.user())
         .put("manager", author.manager()).put("version", result.version()).put("kind", result.kind())

@@ -7,8 +7,8 @@ import dev.keelson.orchestrator.value.Trees;
 import java.util.List;
 
 /**
- * A hash of an object without what changes unrecorded. If a stored version has another one than the last record, it was
- * written by a server that records nothing, and must not be attributed to the user of that record.
+ * Hashes an object without the fields whose changes are not recorded. If the hash of a stored version differs from that
+ * in the last record, a server without history wrote it, and it must not be attributed to that record's user.
  */
 public final class Fingerprint {
   private static final String LEADER_ANNOTATION = "control-plane.alpha.kubernetes.io/leader";

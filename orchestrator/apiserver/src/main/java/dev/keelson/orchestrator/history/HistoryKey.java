@@ -3,13 +3,13 @@ package dev.keelson.orchestrator.history;
 import java.util.Optional;
 
 /**
- * The place of one change in the store: its record is at {@code /keelson/history/changes/TIME/RESOURCE/NAMESPACE/NAME/
+ * The store keys of one change. Its record is at {@code /keelson/history/changes/TIME/RESOURCE/NAMESPACE/NAME/
  * ID/BYTES}, and the version that it replaced is at the same path under {@code /keelson/history/objects/}. Keys sort by
  * time, so old entries form one range, and a key alone is enough to filter and to count.
  *
  * @param millis the time of the change, since the epoch
  * @param id distinguishes changes of one object in the same millisecond
- * @param bytes of the record and the replaced version
+ * @param bytes the total size of the record and the replaced version
  */
 public record HistoryKey(long millis, ObjectName object, String id, int bytes) {
   public static final String ROOT = "/keelson/history/";
@@ -19,7 +19,7 @@ public record HistoryKey(long millis, ObjectName object, String id, int bytes) {
   private static final int TIME_DIGITS = 14;
   private static final int SEGMENTS = 6;
 
-  /** Empty for a key that is neither a record nor a replaced version. */
+  /** Parses the key of a record or of a replaced version. Returns empty for any other key. */
   public static Optional<HistoryKey> parse(String key) {
     if (!key.startsWith(CHANGES) && !key.startsWith(OBJECTS)) {
       return Optional.empty();
@@ -38,7 +38,7 @@ public record HistoryKey(long millis, ObjectName object, String id, int bytes) {
     }
   }
 
-  /** Sorts after the paths of all earlier changes, and before the others. */
+  /** Formats a time so that it sorts after the paths of all earlier changes, and before all others. */
   static String time(long millis) {
     var digits = Long.toString(Math.max(0, millis));
     return "0".repeat(Math.max(0, TIME_DIGITS - digits.length())) + digits;

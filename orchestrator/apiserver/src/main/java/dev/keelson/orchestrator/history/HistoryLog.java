@@ -19,18 +19,18 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
-/** The entries of the history in the store. Throws the store's refusals. Any thread. */
+/** Reads and deletes the history's entries in the store. Store errors are thrown as {@code Refusal}. Thread-safe. */
 public record HistoryLog(ObjectStore store) {
-  /** Holds the time from which no change is missing, in milliseconds. */
+  /** The key that holds the time since which the history is complete, in milliseconds. */
   private static final String SINCE = HistoryKey.ROOT + "since";
 
-  /** Records have some hundred bytes, and the store counts the remaining keys for each page. */
+  /** Pages are large, because records are small and the store counts the remaining keys for each page. */
   private static final int PAGE_ROWS = 5_000;
 
   /** A change in the store. */
   public record Entry(HistoryKey key, ChangeRecord change) {}
 
-  /** Visits the readable entries from a time on whose key is wanted, in the order of their times. */
+  /** Visits, oldest first, the readable entries since {@code fromMillis} whose key matches. */
   public void scan(long fromMillis, Predicate<HistoryKey> wanted, Consumer<Entry> visitor) {
     forEach(fromMillis, stored -> HistoryKey.parse(stored.key()).filter(wanted)
         .flatMap(key -> ChangeRecord.decode(stored).map(change -> new Entry(key, change))).ifPresent(visitor));
@@ -65,7 +65,7 @@ public record HistoryLog(ObjectStore store) {
     return store.get(key.ofReplaced()).object().filter(stored -> stored.value().length > 0).map(StoredObjects::tree);
   }
 
-  /** From when the history is complete; empty before a server has started it. */
+  /** Returns the time since which the history is complete; empty until a server has started it. */
   public Optional<Instant> since() {
     return store.get(SINCE).object().map(stored -> Instant.ofEpochMilli(millis(stored)));
   }
@@ -77,7 +77,7 @@ public record HistoryLog(ObjectStore store) {
     }
   }
 
-  /** Notes that changes before this time may be missing. In a full store, the note waits for a later call. */
+  /** Records that changes before this time may be missing. Returns false on a full store or a conflict. */
   boolean markIncomplete(long millis) {
     var known = store.get(SINCE).object();
     if (known.isPresent() && millis(known.get()) >= millis) {
@@ -95,7 +95,7 @@ public record HistoryLog(ObjectStore store) {
     }
   }
 
-  /** Versions go first: an interruption must not leave one that no record counts. */
+  /** Deletes versions before their records, so that an interruption leaves no orphaned version. */
   void delete(String fromPath, String toPath) {
     requireDisk();
     store.deleteRange(HistoryKey.OBJECTS + fromPath, HistoryKey.OBJECTS + toPath);
@@ -109,7 +109,7 @@ public record HistoryLog(ObjectStore store) {
     }
   }
 
-  /** Lets the history start anew when it is turned on again. */
+  /** Deletes the start time, so that the history starts afresh when it is turned on again. */
   void end() {
     store.get(SINCE).object().ifPresent(stored -> store.delete(SINCE, stored.revision()));
   }

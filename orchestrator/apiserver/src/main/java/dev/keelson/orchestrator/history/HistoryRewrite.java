@@ -15,7 +15,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Writes entries of the history again that are not encrypted with the current key. Throws the store's refusals. */
+/** Re-encrypts history entries with the current key. Store errors are thrown as {@code Refusal}. */
 public final class HistoryRewrite {
   private static final Logger LOG = LoggerFactory.getLogger(HistoryRewrite.class);
   private static final Duration RETRY_PAUSE = Duration.ofMinutes(1);
@@ -49,7 +49,7 @@ public final class HistoryRewrite {
     return StoreScan.page(store, HistoryKey.CHANGES, from, stored -> rewrite(store, stored));
   }
 
-  /** False if the entry cannot be decrypted at present. The record goes last, because only records are checked. */
+  /** Returns false if decryption fails now. Rewrites the record last, since only records are checked for staleness. */
   private static boolean rewrite(ObjectStore store, Stored record) {
     if (!record.isStale()) {
       return true;
@@ -64,7 +64,7 @@ public final class HistoryRewrite {
     return true;
   }
 
-  /** What does not fit is deleted, so that it does not stay readable with the old key. */
+  /** Deletes a value that no longer fits into the store, so that it does not stay readable with the old key. */
   private static void replace(ObjectStore store, Stored stored, byte[] value) {
     new HistoryLog(store).requireDisk();
     try {

@@ -6,18 +6,18 @@ import java.time.Duration;
 import java.util.Set;
 
 /**
- * What the history keeps.
+ * The settings of the object history.
  *
- * @param retention for how long; zero turns the history off
- * @param bytesMax of all entries together; zero turns the history off
- * @param included frequent changes that are recorded too
+ * @param retention how long entries are kept; zero turns the history off
+ * @param bytesMax the size limit for all entries together; zero turns the history off
+ * @param included the kinds of frequent changes that are recorded too
  */
 public record HistorySettings(Duration retention, long bytesMax, Set<Churn> included) {
-  /** Changes that are left out unless they are included. */
+  /** Kinds of frequent changes, which are not recorded by default. */
   public enum Churn {
-    /** Updates of nothing but the status. */
+    /** Updates that change only the status. */
     STATUS,
-    /** Leases, and the annotation in which older programs keep theirs. */
+    /** Leases, and the leader election annotation of older programs. */
     LEASES,
     EVENTS
   }

@@ -18,8 +18,8 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * Adds a record to the transaction of each change, and the version that the change replaces. The newest version is the
- * object itself, so a create copies nothing. If the store has no room for them, the change is made without.
+ * Records each change by adding a record and the replaced version to its transaction. The newest version is the object
+ * itself, so a create copies nothing. If the store has no room, the change goes unrecorded. Thread-safe.
  */
 public final class Recorder implements ChangeLog {
   /** Two versions of a large object exceed the store's default limit of 1.5 MiB for a request. */

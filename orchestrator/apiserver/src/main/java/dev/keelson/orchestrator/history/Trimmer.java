@@ -24,15 +24,15 @@ public final class Trimmer implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Trimmer.class);
   private static final Duration INTERVAL = Duration.ofMinutes(1);
 
-  /** A record may appear behind those that were counted, from a slow request or a server whose clock is late. */
+  /** All records are recounted at this interval, because a slow request or a late clock can add old-dated ones. */
   private static final Duration RECOUNT_INTERVAL = Duration.ofHours(1);
 
   private static final int SETTLE_SECONDS = 1;
 
-  /** For the keys of an entry and the store's own data about them. */
+  /** The estimated size of an entry's keys and of the store's metadata for them. */
   private static final int ENTRY_OVERHEAD_BYTES = 512;
 
-  /** The store copies what it deletes, and other writes wait meanwhile. */
+  /** The size of one deletion. The store copies what it deletes, and other writes wait meanwhile. */
   private static final int DELETION_BYTES = 1 << 20;
 
   /** Deleted entries take space until the store is compacted, so the live ones get only this part of the quota. */
@@ -45,7 +45,7 @@ public final class Trimmer implements AutoCloseable {
   private final HistorySettings settings;
   private final InstantSource clock;
   private final AtomicLong addedBytes = new AtomicLong();
-  /** The time before which changes are missing, until the store knows it; otherwise 0. */
+  /** The time before which changes are missing, until it is written to the store; otherwise 0. */
   private final AtomicLong incompleteBefore = new AtomicLong();
   private final Worker worker =
       Workers.SYSTEM.named("history-trimmer").firstAfter(INTERVAL).retryAfter(INTERVAL).build(this::trim);
@@ -64,7 +64,7 @@ public final class Trimmer implements AutoCloseable {
     this.clock = clock;
   }
 
-  /** Call it before the first change. */
+  /** Starts the history and the worker. Call it before the first change. */
   public void start() {
     try {
       begin();
@@ -74,12 +74,12 @@ public final class Trimmer implements AutoCloseable {
     worker.start();
   }
 
-  /** Changes before this time are missing, although the store may not say so yet. Any thread. */
+  /** Returns the time before which changes are missing, if it is not in the store yet. Thread-safe. */
   public Instant incompleteBefore() {
     return Instant.ofEpochMilli(incompleteBefore.get());
   }
 
-  /** Any thread. */
+  /** Counts a new entry, and starts a round early if much was added. Thread-safe. */
   void added(HistoryKey key) {
     if (addedBytes.addAndGet(size(key)) > bytesMax() / SLACK_DIVISOR) {
       addedBytes.set(0);
@@ -87,7 +87,7 @@ public final class Trimmer implements AutoCloseable {
     }
   }
 
-  /** A change could not be recorded. Any thread. */
+  /** Notes that a change could not be recorded. Thread-safe. */
   void missed(HistoryKey key, String cause) {
     incompleteBefore.accumulateAndGet(key.millis() + 1, Math::max);
     if (key.millis() - warnedMillis >= INTERVAL.toMillis()) {
@@ -171,8 +171,8 @@ public final class Trimmer implements AutoCloseable {
   }
 
   /**
-   * Continues where the last deletion ended, because other writes wait while the store skips deleted keys. Once in an
-   * interval it starts at the beginning, for the entries that came late.
+   * Continues where the last deletion ended, because other writes wait while the store skips deleted keys. Once per
+   * interval it starts from the beginning, to catch late entries.
    */
   private void deleteTo(String path) {
     if (!clock.instant().isBefore(nextSweep) || path.compareTo(deletedToPath) <= 0) {

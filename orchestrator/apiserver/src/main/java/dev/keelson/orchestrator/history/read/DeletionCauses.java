@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.TreeMap;
 
-/** Traces a controller's deletion back to the request that led to it. For one query. */
+/** Traces a controller's deletion back to the request that led to it. One request's thread uses an instance. */
 final class DeletionCauses {
   private static final int REQUESTS_MAX = 20_000;
 
@@ -24,7 +24,7 @@ final class DeletionCauses {
   private final HistoryLog log;
   private final Visibility visibility;
   private final SequencedMap<String, Entry> requestsByUid = new LinkedHashMap<>();
-  /** By name and revision. */
+  /** The UIDs of namespaces, by name and revision. */
   private final Map<String, NavigableMap<Long, String>> namespaceUids = new HashMap<>();
   private final Map<Long, List<String>> ownerUids = new HashMap<>();
   private long firstByPerson = Long.MAX_VALUE;
@@ -51,7 +51,7 @@ final class DeletionCauses {
     }
   }
 
-  /** Adds the cause, if the version requests or completes a deletion that follows from a person's. */
+  /** Adds the cause if the version requests or completes a deletion that a user's deletion triggered. */
   Version explained(Version version) {
     boolean completes = version.change().filter(change -> change.operation() == Operation.DELETE).isPresent();
     return Optional.ofNullable(requestsByUid.get(version.summary().uid()))

@@ -13,11 +13,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Tells what kind of edit an update was. That takes two reads of the store, so it is remembered. Any thread. */
+/** Classifies an update by what it changed. Results are cached, since each takes two store reads. Thread-safe. */
 final class Effects {
   private static final int KNOWN_MAX = 10_000;
   private static final int COMPARISONS_MAX = 100;
-  /** Their labels or annotations decide what is selected, admitted or the default. */
+  /** Resources whose labels or annotations affect selection, admission or defaults. */
   private static final Set<String> LABELS_MATTER =
       Set.of("pods", "nodes", "namespaces", "persistentvolumes", "storageclasses", "ingressclasses");
   private static final FieldPaths NOTES = FieldPaths.in("", "apiVersion", "kind", "status")
@@ -28,18 +28,18 @@ final class Effects {
   private final Map<Span, Effect> known = new ConcurrentHashMap<>();
 
   enum Effect {
-    /** Only labels or annotations, or a restart, which reveals a problem but does not cause it. */
+    /** A change of only labels or annotations, or a restart, which can reveal a problem but does not cause it. */
     NONE,
-    /** To at least one replica. */
+    /** Scaling to at least one replica. */
     SCALING,
-    /** Also if it is not known. */
+    /** Any other change, or an unknown one. */
     OTHER
   }
 
   /** A record holds only the version before its change. The one after it is in the next record, or else live. */
   private record Span(HistoryKey change, Optional<HistoryKey> next) {}
 
-  /** For one request, whose reads it limits. Throws the store's refusals. */
+  /** Classifies updates for one request, and limits its store reads. Store errors are thrown as {@code Refusal}. */
   final class Reader {
     private final LiveObjects live;
     private int comparisons;

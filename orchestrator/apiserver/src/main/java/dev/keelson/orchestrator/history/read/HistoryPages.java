@@ -27,7 +27,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** The routes of the history. Each checks the user's permissions itself. Any thread. */
+/** The HTTP handlers of the history API. Each checks the user's permissions itself. Thread-safe. */
 public final class HistoryPages {
   public static final String PATH = "/keelson/v1/history/";
 
@@ -101,7 +101,7 @@ public final class HistoryPages {
     answer(call, query -> plan(query.undo().ofUser(namespace, asked.text("user"), since, this::completeSince)));
   }
 
-  /** Plans to go back to a version. Writes nothing. */
+  /** Plans to restore an earlier version. Writes nothing. */
   public void restore(ApiCall call) {
     var object = objectName(call.query());
     long revision = call.query().number("revision").orElseThrow(() -> missing("revision"));

@@ -24,9 +24,9 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
-/** One request's reading of the history. Throws refusals. */
+/** Queries the history on behalf of a user. Throws {@code Refusal}. One request's thread uses an instance. */
 final class HistoryQuery {
-  /** Of one object, of a feed, and of a state. */
+  /** The maximum number of versions in one response. */
   static final int VERSIONS_MAX = 5_000;
 
   private static final Comparator<Version> NEWEST_FIRST = Comparator.comparingLong(Version::revision).reversed();
@@ -37,7 +37,7 @@ final class HistoryQuery {
   private final Visibility visibility;
   private final DeletionCauses causes;
 
-  /** @param more whether the result was cut */
+  /** The versions found, and whether the result was truncated. */
   record Result(List<Version> versions, boolean more) {}
 
   HistoryQuery(HistoryLog log, Registry registry, Access access, User user) {
@@ -90,7 +90,7 @@ final class HistoryQuery {
         .noneMatch(resource -> visibility.mayListAll(resource, namespace));
   }
 
-  /** The version of each object that existed at a time. */
+  /** Returns the version of each object that existed at the given time. */
   Result state(String namespace, long millis, Predicate<Resource> covered) {
     var state = new PastState(millis, VERSIONS_MAX);
     for (var resource : registry.stored()) {
@@ -98,7 +98,7 @@ final class HistoryQuery {
         addCurrent(resource, namespace, state);
       }
     }
-    // After the objects, so that each change which they show is found.
+    // Read the history after the objects, so that it includes every change that they reflect.
     scan(0, object -> isIn(namespace, object) && visibility.mayList(object), state::add);
     var visible = state.versions().filter(version -> visibility.reaches("list", version)).sorted(NEWEST_FIRST).toList();
     var shown = visible.stream().limit(VERSIONS_MAX)
@@ -136,7 +136,7 @@ final class HistoryQuery {
     return new Timeline(log, object, entries.stream().toList(), current);
   }
 
-  /** Of many objects in one scan. The caller checks the permissions. */
+  /** Returns the timelines of many objects from one scan. The caller checks the permissions. */
   List<Timeline> timelines(Set<ObjectName> objects, Map<ObjectName, Current> current, long fromMillis) {
     var entries = new HashMap<ObjectName, List<Entry>>();
     scan(fromMillis, objects::contains,

@@ -21,7 +21,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Finds the last change before a problem began. Cheap enough for polling; a server has one instance. Any thread. */
+/** Finds the last change before a problem began. Cheap enough for polling; a server has one instance. Thread-safe. */
 public final class LastChanges {
   private static final Comparator<Entry> PREFERRED_LAST =
       Comparator.comparing(Changes::isByPerson).thenComparing(Changes.OLDEST_FIRST);
@@ -39,16 +39,16 @@ public final class LastChanges {
   private final Effects effects = new Effects();
 
   /**
-   * One problem.
+   * A problem whose cause is sought.
    *
    * @param suspects the objects whose change may have caused it; they need not exist
-   * @param began empty if that is not known; then the newest change counts
+   * @param began when the problem began; if empty, the newest change counts
    */
   public record Problem(List<ObjectName> suspects, Optional<Instant> began, Nature nature) {}
 
   /** Decides which changes can have caused a problem. */
   public enum Nature {
-    /** There is not enough for all pods. Scaling causes no other problems, unless it is to zero. */
+    /** Quota or capacity is too low for all pods. Scaling, unless to zero, causes only this kind of problem. */
     SHORTAGE,
     /** A suspect does not exist. Its deletion counts even if the pods were already broken for another reason. */
     ABSENCE,
@@ -65,8 +65,9 @@ public final class LastChanges {
   }
 
   /**
-   * For each problem, in their order, a change that the user may see, as the history's routes list it. A controller's
-   * scaling or deletion counts only if no person has changed a suspect. Throws the store's refusals.
+   * Returns for each problem, in order, the likely cause among the changes that the user may see, in the JSON of the
+   * history API. A controller's scaling or deletion counts only if no person has changed a suspect. Store errors are
+   * thrown as {@code Refusal}.
    */
   public List<Optional<ObjectNode>> before(User user, List<Problem> problems) {
     var suspects = problems.stream().flatMap(problem -> problem.suspects().stream()).collect(Collectors.toSet());
@@ -82,12 +83,12 @@ public final class LastChanges {
         .max(AMONG_SUSPECTS).map(entry -> Version.of(entry).json())).toList();
   }
 
-  /** The objects whose deletion has begun, and has not finished. Checks no permissions; throws the store's refusals. */
+  /** Returns the objects that are being deleted. Checks no permissions; throws {@code Refusal} on store errors. */
   public List<ObjectName> terminating() {
     return settings.isOn() ? notable.terminating() : List.of();
   }
 
-  /** Scaling can exceed a quota or the nodes, but only the time of the problem can show that it did. */
+  /** Scaling can exhaust a quota or the nodes, but counts as the cause only if the problem's start is known. */
   private static Optional<Entry> last(List<Entry> oldestFirst, Problem problem, Effects.Reader reader) {
     if (problem.nature() == Nature.ABSENCE && !oldestFirst.isEmpty() && Changes.deletes(oldestFirst.getLast())) {
       return Optional.of(oldestFirst.getLast());
@@ -104,7 +105,7 @@ public final class LastChanges {
         }).findFirst().map(oldestFirst::get);
   }
 
-  /** Times in objects are cut to whole seconds, and those of creation and deletion are taken before the record's. */
+  /** Timestamps in objects have whole seconds, and those of creation and deletion are set before the record's time. */
   private static boolean precedes(Entry entry, Instant began) {
     boolean stamped = entry.change().operation() == Operation.CREATE || Changes.requestsDeletion(entry);
     return entry.key().millis() / 1000 <= began.getEpochSecond() + (stamped ? 1 : 0);

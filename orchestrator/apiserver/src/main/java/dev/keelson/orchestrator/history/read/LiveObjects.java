@@ -11,7 +11,7 @@ import dev.keelson.orchestrator.storage.ObjectStore;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Reads objects as they are stored now, without checking permissions. Throws refusals. */
+/** Reads objects as they are stored now, without checking permissions. Throws {@code Refusal}. */
 record LiveObjects(ObjectStore store, Registry registry) {
   Optional<Current> current(ObjectName name) {
     return stored(name).flatMap(resource -> store.get(StoredObjects.key(resource, name.namespace(), name.name()))
@@ -22,12 +22,12 @@ record LiveObjects(ObjectStore store, Registry registry) {
     return current(new ObjectName("", "namespaces", "", name)).map(Current::summary);
   }
 
-  /** Empty if the resource is no longer defined; its history can still be read. */
+  /** Returns the stored resource, or empty if its CRD is gone. Its history can still be read then. */
   Optional<Resource> stored(ObjectName name) {
     var found = Stream.concat(registry.stored().stream(), registry.all().filter(Resource::isStored))
         .filter(resource -> resource.group().equals(name.group()) && resource.plural().equals(name.resource()))
         .findFirst().map(registry::stored);
-    // Otherwise a role in any namespace would open a cluster-scoped object.
+    // Otherwise a role in any namespace would grant access to a cluster-scoped object.
     if (found.isPresent() && found.get().namespaced() == name.namespace().isEmpty()) {
       throw Refusals.badRequest(name.qualified() + (found.get().namespaced()
           ? " are namespaced: set the parameter namespace" : " are cluster-scoped: omit the parameter namespace"));

@@ -5,7 +5,7 @@ import java.util.PriorityQueue;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
-/** Keeps the items with the highest revisions. */
+/** Keeps the items with the highest revisions. One request's thread uses an instance. */
 final class Newest<T> {
   private final int limit;
   private final PriorityQueue<T> items;

@@ -18,17 +18,17 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 
 /**
- * The newest changes without the controllers' bookkeeping, in memory. A call reads only the records that are new since
- * the last one, and nothing runs between calls. Any thread.
+ * Caches the newest changes, except the routine ones of controllers. Each call reads only the records added since the
+ * previous call; nothing runs in between. Thread-safe.
  */
 final class NotableChanges {
   /** About 8 MB. */
   private static final int ENTRIES_MAX = 10_000;
 
-  /** A record may appear behind those that were read, from a slow request or a server whose clock is late. */
+  /** Each read overlaps the previous one, because a slow request or a late clock can add old-dated records. */
   private static final Duration OVERLAP = Duration.ofSeconds(5);
 
-  /** For records that are later still, and for a store that was restored. */
+  /** A full reread catches records that arrive even later, and a store that was restored. */
   private static final Duration REREAD_INTERVAL = Duration.ofMinutes(10);
 
   private static final Duration WAIT_MAX = Duration.ofSeconds(2);
@@ -37,7 +37,7 @@ final class NotableChanges {
   private final InstantSource clock;
   private final ReentrantLock lock = new ReentrantLock();
 
-  // From here on: guarded by the lock.
+  // The lock guards the following fields.
   private final NavigableMap<Long, Entry> byRevision = new TreeMap<>();
   private final SequencedMap<String, ObjectName> terminatingByUid = new LinkedHashMap<>();
   private long readToMillis;
@@ -48,7 +48,7 @@ final class NotableChanges {
     this.clock = clock;
   }
 
-  /** The oldest first. */
+  /** Returns the changes, oldest first. */
   List<Entry> read() {
     return refreshed(byRevision::values);
   }

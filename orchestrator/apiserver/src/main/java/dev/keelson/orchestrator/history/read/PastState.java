@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.function.BinaryOperator;
 import java.util.stream.Stream;
 
-/** Works out the objects at a past time, from the current ones and the changes just before and after that time. */
+/** Reconstructs the objects at a past time from the current ones and the changes. Used by one request's thread. */
 final class PastState {
   /** A deletion explains more than the edits before it, and a person's edit more than a controller's. */
   private static final Comparator<Entry> MOST_TELLING_FIRST = Comparator
@@ -30,7 +30,7 @@ final class PastState {
     this.currentMax = currentMax;
   }
 
-  /** Takes an object that exists now. */
+  /** Adds an object that exists now. */
   void add(ObjectName object, Summary summary) {
     if (summary.created() * 1000 <= millis) {
       current.put(object, summary);
@@ -46,7 +46,7 @@ final class PastState {
     }
   }
 
-  /** Whether it has enough of the current objects. */
+  /** Whether the limit of current objects is exceeded. */
   boolean isFull() {
     return current.size() > currentMax;
   }
@@ -56,7 +56,7 @@ final class PastState {
         .flatMap(object -> version(object).stream());
   }
 
-  /** The later change that a person would name as the reason why the object differs now. */
+  /** Returns the later change that best explains why the object differs now. */
   Optional<Version> next(ObjectName object) {
     return Optional.ofNullable(telling.get(object)).map(Version::of);
   }

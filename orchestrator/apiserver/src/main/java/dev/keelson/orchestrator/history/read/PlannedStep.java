@@ -18,13 +18,13 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * A step as clients see it.
+ * A step of an undo plan, as clients see it.
  *
- * @param changes that it undoes, newest first, or the version that it restores
- * @param apiVersion without the group; the client writes through it
+ * @param changes the changes that it undoes, newest first, or the version that it restores
+ * @param apiVersion the API version, without the group, through which the client writes
  */
 record PlannedStep(List<Version> changes, String apiVersion, Step step) {
-  /** Admission looks these up, and they may be younger than the objects that name them. */
+  /** Resources to create first: admission looks them up, and they may be newer than the objects that name them. */
   private static final Set<String> PREREQUISITES = Set.of("serviceaccounts", "roles.rbac.authorization.k8s.io");
   /** Other objects are created in their original order, which has satisfied their dependencies once. */
   static final Comparator<PlannedStep> ORDER = Comparator.comparing((PlannedStep planned) -> planned.step.action())
@@ -37,7 +37,7 @@ record PlannedStep(List<Version> changes, String apiVersion, Step step) {
     return new PlannedStep(changes, changes.getFirst().summary().version(), Step.none(reason));
   }
 
-  /** Clients skip a step with conflicts. What its object refers to must then stay too. */
+  /** Clients skip a step with conflicts, so the objects that its object refers to must not be deleted either. */
   static List<PlannedStep> keepingWhatIsNeeded(List<PlannedStep> plan) {
     var users = new HashMap<String, String>();
     plan.stream().filter(planned -> !planned.step.conflicts().isEmpty()).forEach(planned ->

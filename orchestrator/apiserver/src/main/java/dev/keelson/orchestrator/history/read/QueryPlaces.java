@@ -10,7 +10,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
-/** Runs few queries at once, and one for each user, because a query may read all records. Any thread. */
+/** Limits concurrent history queries, in total and to one per user, since each may read all records. Thread-safe. */
 final class QueryPlaces {
   private static final int QUERIES_MAX = 4;
 
@@ -18,10 +18,10 @@ final class QueryPlaces {
   private final Map<String, Line> lines = new ConcurrentHashMap<>();
   private final Duration waitMax;
 
-  /** @param queries of one user that run or wait */
+  /** One user's semaphore, and the number of that user's running or waiting queries. */
   private record Line(Semaphore turn, int queries) {}
 
-  /** @param waitMax for the user's turn, and again for a place */
+  /** The timeout applies twice: to the wait for the user's previous query, and to the wait for a free slot. */
   QueryPlaces(Duration waitMax) {
     this.waitMax = waitMax;
   }

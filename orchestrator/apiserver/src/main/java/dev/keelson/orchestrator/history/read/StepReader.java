@@ -23,9 +23,9 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Reads what the steps of one plan need from the store, up to a limit. Throws refusals. */
+/** Reads the objects that an undo plan needs, up to a limit. One request's thread uses an instance. */
 final class StepReader {
-  /** As trees, objects take up to ten times as much. */
+  /** Counts JSON text. Parsed objects take up to ten times as much memory. */
   private static final int MEBIBYTES_MAX = 8;
 
   private static final int OWNERS_MAX = 1_000;
@@ -98,7 +98,7 @@ final class StepReader {
     return new PlannedStep(changes, served.get().version().version(), step);
   }
 
-  /** The version through which these bodies can be written as they are. */
+  /** Returns the API version through which these bodies can be written without conversion. */
   private Optional<Resource> served(Resource stored, Stream<ObjectNode> bodies) {
     var all = live.registry().servedAt(stored.place().path());
     if (stored.custom().filter(Custom::isConvertedElsewhere).isPresent()) {

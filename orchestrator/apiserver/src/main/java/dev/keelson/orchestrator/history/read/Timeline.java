@@ -31,7 +31,7 @@ final class Timeline {
   /** The object as it is stored now. */
   record Current(ObjectNode object, Summary summary) {}
 
-  /** @param current read before the entries, so it may be older than the last of them */
+  /** {@code current} was read before the entries, so it may be older than the last of them. */
   Timeline(HistoryLog log, ObjectName object, Collection<Entry> entries, Optional<Current> current) {
     this.object = object;
     this.entries = entries.stream().sorted(Changes.OLDEST_FIRST).toList();
@@ -79,7 +79,7 @@ final class Timeline {
     return current.map(Current::object);
   }
 
-  /** With the last status that the version had, unless changes of the status are recorded. Throws a refusal. */
+  /** Returns a version's content, with its final status unless status changes are recorded. Throws a refusal. */
   ObjectNode body(long revision) {
     var body = bodies.getOrDefault(revision, Optional::empty).get().map(Metadata::shallowCopy)
         .orElseThrow(() -> new Refusal(Reason.NOT_FOUND, "the content of revision " + revision + " of " + subject()

@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/** Selects the changes that one request wants to undo, within the user's permissions. Throws refusals. */
+/** Selects the changes that one request wants to undo, within the user's permissions. Throws {@code Refusal}. */
 final class UndoQuery {
   static final int STEPS_MAX = 200;
   private static final int CHANGES_MAX = 1_000;
@@ -71,7 +71,7 @@ final class UndoQuery {
     return plan(chosen, fromMillis);
   }
 
-  /** Nothing is missing of a namespace that is younger than the history. */
+  /** The history is complete for a namespace that was created after the history began. */
   private void requireComplete(String namespace, long fromMillis, Instant complete) {
     long created = visibility.creation(namespace).map(entry -> entry.key().millis()).orElse(0L);
     if (Math.max(fromMillis, created) < complete.toEpochMilli()) {
@@ -81,7 +81,7 @@ final class UndoQuery {
   }
 
   private List<PlannedStep> plan(Map<ObjectName, List<Entry>> chosen, long fromMillis) {
-    // Before the entries, so that each change which the objects show is found.
+    // Read the objects before the entries, so that the entries include every change that the objects reflect.
     var current = new HashMap<ObjectName, Current>();
     chosen.keySet().forEach(object -> steps.current(object).ifPresent(now -> current.put(object, now)));
     var plan = new ArrayList<PlannedStep>();

@@ -18,7 +18,7 @@ import java.util.Optional;
  *
  * @param change empty if the change that made the version is not recorded; then {@code millis} is a lower bound
  * @param next in a past state, the later change that explains best why this version is no longer current
- * @param cause the deletion from which this one followed
+ * @param cause the deletion that triggered this deletion
  */
 record Version(ObjectName object, Summary summary, long revision, long millis, Optional<ChangeRecord> change,
     Optional<Version> next, Optional<Version> cause) {
@@ -35,7 +35,7 @@ record Version(ObjectName object, Summary summary, long revision, long millis, O
         entry.key().object(), change.result(), change.revision(), entry.key().millis(), Optional.of(change));
   }
 
-  /** The version that was found in the store after the change {@code last}: usually the one that it made. */
+  /** Describes the version that was in the store after the change {@code last}, which usually produced it. */
   static Version found(ObjectName object, Summary found, Optional<Entry> last) {
     if (last.isPresent() && isResult(found, last.get().change())) {
       return of(last.get());

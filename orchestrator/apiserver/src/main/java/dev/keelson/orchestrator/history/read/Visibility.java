@@ -15,14 +15,15 @@ import java.util.function.BinaryOperator;
 import java.util.function.Function;
 
 /**
- * Decides which parts of the history one request may see. A role in a namespace does not reach back to an earlier
- * namespace of the same name, which may have belonged to somebody else: that takes a permission for the whole cluster.
+ * Decides which parts of the history a user may see. A role in a namespace does not cover an earlier namespace of the
+ * same name, which may have had other users; that needs a cluster-wide permission. One request's thread uses an
+ * instance.
  */
 final class Visibility {
-  /** An authorizer may be a webhook, so a request asks about a limited number of single objects. */
+  /** The limit on authorization checks for single objects, because an authorizer may be a webhook. */
   private static final int NAMES_MAX = 2_000;
 
-  /** The same for pairs of a resource and a namespace. Each resource is still asked about for the whole cluster. */
+  /** The limit on checks for pairs of resource and namespace. Cluster-wide checks are always made. */
   private static final int SCOPES_MAX = 2_000;
 
   private final Access access;
@@ -45,7 +46,7 @@ final class Visibility {
     access.require(attributes("get", object, scope(object), object.name()));
   }
 
-  /** The same for the versions before and after a change, which may be of an earlier namespace. */
+  /** Throws a refusal unless the user may read the change's versions, which may be of an earlier namespace. */
   void requireGet(Entry entry) {
     var object = entry.key().object();
     if (!reaches("get", Version.of(entry))) {
@@ -88,12 +89,12 @@ final class Visibility {
     return mayList(entry.key().object()) && reaches("list", Version.of(entry));
   }
 
-  /** Whether {@link #mayList} may have refused objects without asking. */
+  /** Whether {@link #mayList} may have denied objects because it reached its limit of checks. */
   boolean isExhausted() {
     return named.size() >= NAMES_MAX || decisions.size() >= SCOPES_MAX;
   }
 
-  /** Takes a change of a namespace. All of them must come before the final calls of {@link #reaches}. */
+  /** Records the creation of a namespace. Pass all entries before the final calls of {@link #reaches}. */
   void notice(Entry entry) {
     if (entry.key().object().isNamespace() && entry.change().operation() == Operation.CREATE) {
       creations.merge(entry.key().object().name(), entry, BinaryOperator.maxBy(Changes.OLDEST_FIRST));
@@ -125,7 +126,7 @@ final class Visibility {
     return Attributes.ofResource(user, verb, object.group(), object.resource(), namespace, name);
   }
 
-  /** As in requests for it, a Namespace counts as inside itself. */
+  /** Returns the namespace for authorization. As in API requests, a Namespace counts as inside itself. */
   static String scope(ObjectName object) {
     return object.isNamespace() ? object.name() : object.namespace();
   }

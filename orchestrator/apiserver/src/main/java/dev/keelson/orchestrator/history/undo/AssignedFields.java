@@ -18,12 +18,12 @@ final class AssignedFields {
 
   private AssignedFields() {}
 
-  /** What a deleted object loses when it is created again. */
+  /** Returns the fields to drop when a deleted object is created again. */
   static FieldPaths onCreate(Resource resource, ObjectNode old) {
     return IDENTITY.and(in("", "status").onlyIf(resource.has("status"))).and(ofKind(resource, old));
   }
 
-  /** An update keeps the whole binding: a volume whose claimRef matches no claim is released, and may be deleted. */
+  /** An update also keeps the binding: a volume whose claimRef matches no claim is released, and may be deleted. */
   static FieldPaths onUpdate(Resource resource, ObjectNode old) {
     return onCreate(resource, old).and(in("", "apiVersion", "kind")).and(switch (resource.qualified()) {
       case "persistentvolumes" -> in("spec", "claimRef").and(annotations(BOUND_BY_CONTROLLER));

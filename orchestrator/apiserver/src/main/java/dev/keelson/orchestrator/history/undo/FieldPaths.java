@@ -6,11 +6,11 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Some fields of an object, each as the names that lead to it. */
+/** A set of fields of an object, each given as a path of field names. */
 public record FieldPaths(List<List<String>> paths) {
   static final FieldPaths NONE = new FieldPaths(List.of());
 
-  /** The parent is names with dots between them, or empty for the object itself. */
+  /** Selects fields under {@code parent}, which is a dotted path, or empty for the top level. */
   public static FieldPaths in(String parent, String... names) {
     var prefix = parent.isEmpty() ? List.<String>of() : List.of(parent.split("\\.", -1));
     return new FieldPaths(
@@ -33,7 +33,7 @@ public record FieldPaths(List<List<String>> paths) {
     return copied(MissingNode.getInstance(), object);
   }
 
-  /** A copy of {@code target} in which these fields are as in {@code source}. */
+  /** Returns a copy of {@code target} with these fields taken from {@code source}. */
   ObjectNode copied(JsonNode source, ObjectNode target) {
     var copy = target.deepCopy();
     paths.forEach(path -> copy(source, copy, path));

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** An object from which changes are taken back one after the other, the newest first. */
+/** Reverts changes of one object, newest first, and collects conflicts. One request's thread uses an instance. */
 final class Rewind {
   /** Tools rewrite these with each change, so a later value is no conflict. */
   private static final List<String> NOTES =
@@ -29,7 +29,7 @@ final class Rewind {
     this.object = live;
   }
 
-  /** Empty if it would not exist without the changes. */
+  /** Returns the reverted object, or empty if it would not exist without the changes. */
   Optional<ObjectNode> object() {
     return object;
   }

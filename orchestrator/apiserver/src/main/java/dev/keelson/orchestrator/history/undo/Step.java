@@ -7,15 +7,15 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * At most one write to one object.
+ * One step of an undo plan: at most one write to one object.
  *
- * @param live what is updated or deleted
- * @param result what is created, or replaces {@code live}
- * @param conflicts sentences about later changes that the write would overwrite
+ * @param live the object to update or delete
+ * @param result the object to create, or the replacement of {@code live}
+ * @param conflicts messages about later changes that the write would overwrite
  */
 public record Step(
     Optional<ObjectNode> live, Optional<ObjectNode> result, List<String> conflicts, List<String> warnings) {
-  /** In the order of a plan: nothing is deleted unless all else has succeeded. */
+  /** The actions in execution order, so that nothing is deleted until all else has succeeded. */
   public enum Action {
     CREATE,
     UPDATE,

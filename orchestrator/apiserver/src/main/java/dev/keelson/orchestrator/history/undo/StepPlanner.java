@@ -28,7 +28,7 @@ public record StepPlanner(Resource resource, Optional<ObjectNode> live, Predicat
   private static final Set<String> DELETION_FINALIZERS = Set.of("foregroundDeletion", "orphan");
   private static final String CLAIMS_LOST = "The claims of the removed pods are deleted too, and their data is lost.";
 
-  /** Takes the changes back, and keeps all others. */
+  /** Reverts the given changes, and keeps all others. */
   public Step undo(List<Edit> newestFirst) {
     if (live.filter(Metadata::isDeleting).isPresent()) {
       return Step.none("It is being deleted, which cannot be stopped. Undo its deletion when it is gone.");
@@ -41,7 +41,7 @@ public record StepPlanner(Resource resource, Optional<ObjectNode> live, Predicat
     return step.conflicting(rewind.conflicts());
   }
 
-  /** Goes back to a version, whatever has changed since. */
+  /** Restores a version, regardless of later changes. */
   public Step restore(ObjectNode old) {
     if (live.isEmpty()) {
       return create(old);
@@ -133,7 +133,7 @@ public record StepPlanner(Resource resource, Optional<ObjectNode> live, Predicat
     };
   }
 
-  /** The garbage collector would delete an object whose owner is gone. Returns warnings. */
+  /** Removes references to missing owners, or the garbage collector would delete the object. Returns warnings. */
   private static List<String> dropOwners(ObjectNode object, Predicate<OwnerReference> isGone) {
     var gone = new ArrayList<OwnerReference>();
     var kept = new ArrayList<OwnerReference>();

@@ -1,7 +1,8 @@
 /**
- * Works out the write that undoes changes of an object, or restores one of its versions.
+ * Computes the write that undoes changes of an object, or restores one of its versions.
  *
- * <p>Enter at {@link dev.keelson.orchestrator.history.undo.StepPlanner}. No state.
+ * <p>Start at {@link dev.keelson.orchestrator.history.undo.StepPlanner}. It is stateless, and runs on the request's
+ * thread.
  *
  * <p>Must not know: the store, permissions.
  */
