@@ -19,8 +19,8 @@ import java.util.stream.Stream;
  * {@link EveryKind} has one for each.
  *
  * @param group empty for the core group
- * @param defaults of the version that is stored
- * @param others the versions that are not stored
+ * @param defaults the defaults of the storage version
+ * @param others the versions that are served but not stored
  */
 public record BuiltInKind(
     String group,
@@ -36,7 +36,7 @@ public record BuiltInKind(
   /** A version that is served but not stored. */
   record OtherVersion(GroupVersion version, Conversion conversion, Defaults defaults) {}
 
-  /** Only in the version that is stored. */
+  /** Describes a kind in its storage version; {@link #version} adds further versions. */
   static <T extends ApiObject> BuiltInKind kind(
       ObjectType<T> type, Consumer<? super T> defaults, KindRules<?> rules, SelectableFields fields, Tables table,
       Strategy<? super T> strategy) {
@@ -44,7 +44,7 @@ public record BuiltInKind(
         type.group(), type.kind(), Defaults.of(type, defaults::accept), rules, fields, table, strategy, List.of());
   }
 
-  /** Nothing is special about it. */
+  /** Describes a kind without defaults, validation or strategy of its own. */
   static BuiltInKind plain(String group, String kind) {
     return new BuiltInKind(group, kind, Defaults.NONE, KindRules.NONE, SelectableFields.NAMES, Tables.PLAIN,
         Strategy.PLAIN, List.of());
@@ -65,7 +65,7 @@ public record BuiltInKind(
     return new BuiltInKind(group, kind, defaults, rules, fields, table, strategy, all);
   }
 
-  /** Plain when it is not known. */
+  /** Looks up a kind. An unknown kind gets no special behaviour. */
   public static BuiltInKind of(String group, String kind) {
     return EveryKind.find(group, kind).orElseGet(() -> plain(group, kind));
   }
@@ -74,7 +74,7 @@ public record BuiltInKind(
     return of(resource.group(), resource.kind());
   }
 
-  /** Fills in what an object of this version leaves out. */
+  /** Applies the defaults of the given version. */
   public void fillIn(String version, ObjectNode object) {
     for (var other : others) {
       if (other.version.equals(new GroupVersion(group, version))) {
@@ -85,14 +85,14 @@ public record BuiltInKind(
     defaults.apply(object);
   }
 
-  /** An object of another version, as it is stored; may change it. */
+  /** Converts an object to the storage version. May modify the argument. */
   public static ObjectNode toStored(Resource from, Resource stored, ObjectNode object) {
     return from.equals(stored)
         ? object
         : conversion(from, stored).toStored().apply(object).put("apiVersion", stored.version().toString());
   }
 
-  /** A stored object in another version; may change it. */
+  /** Converts a stored object to another version. May modify the argument. */
   public static ObjectNode fromStored(Resource to, Resource stored, ObjectNode object) {
     return to.equals(stored)
         ? object

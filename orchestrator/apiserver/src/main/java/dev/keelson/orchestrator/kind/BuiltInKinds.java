@@ -23,7 +23,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** Finds the {@link BuiltInKind} of a resource. */
+/** Applies defaults, strategies, validation and warnings to built-in objects, by their {@link BuiltInKind}. */
 public final class BuiltInKinds implements Kinds {
   private final Release release;
   private final Rules rules;
@@ -42,7 +42,7 @@ public final class BuiltInKinds implements Kinds {
   public void prepareCreate(Resource resource, ObjectNode object, User user) {
     BuiltInKind.of(resource).strategy().prepareCreate(object, user, release);
     var view = ApiObject.of(object);
-    // The only kind that Kubernetes names by itself.
+    // LimitRange is the only kind for which Kubernetes generates a missing name.
     if (resource.kind().equals("LimitRange") && view.name().isEmpty() && release.atLeast(Release.V1_33)) {
       view.editMetadata().setName(view.uid());
     }
@@ -97,7 +97,7 @@ public final class BuiltInKinds implements Kinds {
             .anyMatch(owner -> owner.controller().orElse(false));
   }
 
-  /** New events say more of themselves than those of the core group, which they are stored as. */
+  /** Events of events.k8s.io have stricter rules than the core events as which they are stored. */
   @Override
   public Resource validating(Resource requested, Resource resource) {
     return requested.group().equals("events.k8s.io") ? requested : resource;

@@ -44,7 +44,7 @@ import dev.keelson.orchestrator.types.core.v1.Service;
 import dev.keelson.orchestrator.types.core.v1.ServiceAccount;
 import java.util.List;
 
-/** The kinds of the core group, {@code v1}, as {@link EveryKind} has the others. */
+/** The kinds of the core group, {@code v1}. {@link EveryKind} lists the others. */
 final class CoreKinds {
 
   static final List<BuiltInKind> ALL = List.of(

@@ -39,7 +39,7 @@ final class DeviceKinds {
 
   private DeviceKinds() {}
 
-  /** The reports about devices go with their allocation, so that who deallocates need not know of them. */
+  /** Drops the status of deallocated devices, so that the client that deallocates need not know that field. */
   static void claimStatus(ResourceClaim claim, ResourceClaim old, Release release) {
     if (release.atLeast(Release.V1_35)) {
       OffDeviceFeatures.ofClaimStatus(claim, old, release);

@@ -266,7 +266,7 @@ final class EveryKind {
           Strategy.of(APIService.TYPE).create(FirstStatus::apiService))
           .withStatus());
 
-  /** They are answered, not stored. */
+  /** These kinds are evaluated and returned, not stored. */
   private static final List<BuiltInKind> QUESTIONS = List.of(
       plain("authentication.k8s.io", "SelfSubjectReview"),
       plain("authentication.k8s.io", "TokenReview"),

@@ -34,7 +34,7 @@ public final class FirstStatus {
     pod.editStatus().setPhase(PodPhase.PENDING).setQosClassText(QosClass.of(pod.spec()).text());
   }
 
-  /** A pod with scheduling gates gets that condition before the scheduler sees it. */
+  /** Gives a pod with scheduling gates the condition PodScheduled=False before the scheduler sees it. */
   static void gate(Pod pod, Release release) {
     if (!pod.spec().schedulingGates().isEmpty()) {
       var condition = PodCondition.empty();
@@ -80,7 +80,7 @@ public final class FirstStatus {
     budget.editStatus().setDisruptionsAllowed(0).setCurrentHealthy(0).setDesiredHealthy(0).setExpectedPods(0);
   }
 
-  /** One that the server itself serves is available at once. */
+  /** Marks an APIService as available at once if this server itself serves it. */
   public static void apiService(APIService service) {
     var status = service.editStatus();
     if (!service.spec().hasService()) {
@@ -106,7 +106,7 @@ public final class FirstStatus {
     ingress.editStatus().setLoadBalancer(IngressLoadBalancerStatus.empty());
   }
 
-  /** As it is if the client has given one. */
+  /** Sets an empty status, unless the object has one. */
   static void empty(ApiObject object) {
     Defaults.STATUS.apply(object.tree());
   }

@@ -13,7 +13,7 @@ final class JobSelector {
   private static final String NAME = "batch.kubernetes.io/job-name";
   private static final String NAME_BEFORE = "job-name";
 
-  /** The labels that a Job has only as a default, from its template. They also get the generated ones. */
+  /** Marks Job labels that were defaulted from the template. Such labels also get the generated ones. */
   @SuppressWarnings({"serial", "unchecked"}) // never serialized by Java; deepCopy has ObjectNode's own signature
   private static final class InheritedLabels extends ObjectNode {
     InheritedLabels(ObjectNode labels) {

@@ -15,7 +15,7 @@ final class NamespaceFinalizer {
     if (!finalizers.contains(NAME)) {
       finalizers.add(NAME);
     }
-    // A generated name needs its label too. An invalid one is reported only as a name.
+    // A generated name needs its label too. An invalid name must not cause a second error, about the label.
     if (Names.label(namespace.name()).isEmpty()) {
       CoreDefaults.namespace(namespace);
     }

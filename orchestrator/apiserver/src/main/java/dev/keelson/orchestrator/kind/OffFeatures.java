@@ -41,7 +41,7 @@ final class OffFeatures {
     }
   }
 
-  /** A claim has its source in both fields. A source in another namespace needs a feature that is off. */
+  /** Mirrors dataSource and dataSourceRef, and drops a source in another namespace, whose feature is off. */
   static void ofClaim(PersistentVolumeClaim claim, PersistentVolumeClaim old, Release release) {
     var spec = claim.spec();
     var before = old.spec();
@@ -76,7 +76,7 @@ final class OffFeatures {
     }
   }
 
-  /** CoordinatedLeaderElection. */
+  /** Drops the fields of CoordinatedLeaderElection. */
   static void dropOfLease(Lease lease, Lease old, Release release) {
     if (release != Release.V1_32) {
       drop(lease.spec(), old.spec(), LeaseSpec.STRATEGY_FIELD);
@@ -84,14 +84,14 @@ final class OffFeatures {
     }
   }
 
-  /** Of the references to its Secrets, a ServiceAccount keeps only the names. */
+  /** Keeps only the names in a ServiceAccount's references to Secrets. */
   static void dropOfAccount(ServiceAccount account, ServiceAccount old, Release release) {
     if (release != Release.V1_32) {
       account.secrets().forEach(secret -> secret.tree().retain(ObjectReference.NAME_FIELD));
     }
   }
 
-  /** Of CSI drivers. 1.32 keeps all of these fields, as earlier versions of Keelson did. */
+  /** For 1.32, all of these fields are kept, as in earlier versions of Keelson. */
   static void dropOfDriver(CSIDriver driver, CSIDriver old, Release release) {
     if (release == Release.V1_32) {
       return;
@@ -105,7 +105,7 @@ final class OffFeatures {
     }
   }
 
-  /** Of the status of VolumeAttachments; 1.32 keeps the field as with drivers. */
+  /** For 1.32, the field is kept, as in {@link #dropOfDriver}. */
   static void dropOfAttachmentStatus(VolumeAttachment attachment, VolumeAttachment old, Release release) {
     if (release != Release.V1_32 && !release.has(Feature.MUTABLE_CSI_NODE_ALLOCATABLE_COUNT)) {
       drop(attachment.status().attachError(), old.status().attachError(), VolumeError.ERROR_CODE_FIELD);
@@ -113,7 +113,7 @@ final class OffFeatures {
     }
   }
 
-  /** NodeDeclaredFeatures; 1.32 keeps the field as with drivers. */
+  /** For 1.32, declaredFeatures is kept, as in {@link #dropOfDriver}. */
   static void dropOfNodeStatus(Node node, Node old, Release release) {
     dropOfNode(node, old, release);
     if (release != Release.V1_32 && !release.has(Feature.NODE_DECLARED_FEATURES)) {
@@ -121,21 +121,20 @@ final class OffFeatures {
     }
   }
 
-  /** Of the status of Deployments and ReplicaSets. */
+  /** Applies to Deployments too, whose status has the same field. */
   static void dropOfReplicaStatus(ReplicaSet owner, ReplicaSet old, Release release) {
     if (!release.has(Feature.DEPLOYMENT_REPLICA_SET_TERMINATING_REPLICAS)) {
       drop(owner.status(), old.status(), ReplicaSetStatus.TERMINATING_REPLICAS_FIELD);
     }
   }
 
-  /** MaxUnavailableStatefulSet, and those of its pods. */
+  /** Drops the field of MaxUnavailableStatefulSet, and the gated fields of the pod template. */
   static void dropOfStatefulSet(StatefulSet set, StatefulSet old, Release release) {
     drop(set.spec().updateStrategy().rollingUpdate(), old.spec().updateStrategy().rollingUpdate(),
         RollingUpdateStatefulSetStrategy.MAX_UNAVAILABLE_FIELD);
     OffPodFeatures.dropOfSpec(set.spec().template().spec(), old.spec().template().spec(), release);
   }
 
-  /** HPAConfigurableTolerance. */
   static void dropOfAutoscaler(HorizontalPodAutoscaler autoscaler, HorizontalPodAutoscaler old, Release release) {
     if (release.has(Feature.HPA_CONFIGURABLE_TOLERANCE)) {
       return;

@@ -43,10 +43,10 @@ import org.jspecify.annotations.Nullable;
  * <p>{@code procMount} is kept in 1.32 too: the agent implements it.
  */
 final class OffPodFeatures {
-  /** For features that no supported release turns on by default. */
+  /** Stands for a feature that no supported release turns on by default. */
   private static final @Nullable Feature ALPHA = null;
 
-  /** @param owners finds the objects that may have the field, in a spec or a status */
+  /** A field behind a feature gate. {@code owners} finds the structs in a spec or status that may have it. */
   private record Gated<T>(@Nullable Feature feature, Function<T, List<? extends View>> owners, String field) {
     void drop(T now, T old, Release release) {
       if (feature != null && release.has(feature)) {
@@ -115,7 +115,10 @@ final class OffPodFeatures {
     OF_STATUS.forEach(gated -> gated.drop(status, old, release));
   }
 
-  /** A lifecycle with nothing else goes too. Earlier versions left it empty, and such a template must not change. */
+  /**
+   * Removes a lifecycle that has only a stop signal, unless the old spec has an empty lifecycle or a stop signal.
+   * Earlier versions stored an empty one, and such a template must not change.
+   */
   private static void dropBareStopSignals(PodSpec spec, PodSpec old) {
     for (var container : Containers.all(spec)) {
       var lifecycle = container.lifecycle();
@@ -133,7 +136,7 @@ final class OffPodFeatures {
         .filter(each -> !Containers.isSidecar(each) || !initial.contains(each));
   }
 
-  /** Such volumes go as a whole, and their mounts too. */
+  /** Removes image volumes entirely, and their mounts. */
   private static void dropImageVolumes(PodSpec spec, PodSpec old) {
     var names = spec.volumes().stream().filter(Volume::hasImage).map(Volume::name).toList();
     if (names.isEmpty() || old.volumes().stream().anyMatch(Volume::hasImage)) {

@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 
 /** The changes that the server makes when a pod or one of its subresources is written. */
 final class PodStrategy {
-  /** Admission may have added resources to containers, so the pod's own are completed again. */
+  /** Admission may have added resources to containers, so the pod-level resources are defaulted again. */
   static final Strategy<Pod> STRATEGY = Strategy.of(Pod.TYPE)
       .create(PodDefaults::podLevelResources).create(FirstStatus::pod).without(PodStrategy::byRelease);
 
@@ -53,7 +53,7 @@ final class PodStrategy {
     OffPodFeatures.dropOfStatus(status, before, release);
   }
 
-  /** The defaults that depend on the release. */
+  /** Applies the defaults that depend on the release. */
   static void defaults(Pod pod, Release release) {
     var status = pod.editStatus();
     if (release.atLeast(Release.V1_33)) {
@@ -77,7 +77,7 @@ final class PodStrategy {
     }
   }
 
-  /** Since 1.35 a pod takes the labels of its binding, and loses its nomination. */
+  /** Since 1.35 a pod takes the labels of its binding, and loses its nominatedNodeName. */
   static void binding(Pod pod, Pod old, Release release) {
     if (!release.has(Feature.POD_TOPOLOGY_LABELS_ADMISSION)) {
       pod.editMetadata().setLabels(old.metadata().labels());

@@ -13,7 +13,7 @@ import java.util.function.Function;
 final class PodTemplates {
   private PodTemplates() {}
 
-  /** Leads from an object to its pod template, or to the pod itself. Empty for other kinds. */
+  /** Returns a function from an object to its pod template, or to the pod itself. Empty for other kinds. */
   static Optional<Function<FieldValue, PodTemplateSpecField>> of(Resource resource) {
     return switch (resource.kind()) {
       case "Pod" -> Optional.of(PodTemplateSpecField::of);

@@ -68,7 +68,7 @@ final class ReleaseDefaults {
     } else if (resource.kind().equals("Job") && exact && unlabeled) {
       JobSelector.markInheritedLabels(Job.of(object));
     } else if (resource.kind().equals("ResourceSlice") && view.metadata().hasCreationTimestamp()) {
-      // Who removes them manages the null; who creates a slice does not.
+      // A client that removes the devices becomes the field manager of the null; the slice's creator does not.
       OffDeviceFeatures.nullDevices(ResourceSlice.of(object), release);
     } else if (resource.kind().equals("DaemonSet") && exact) {
       DaemonSet.of(object).spec().updateStrategy().rollingUpdate().toOptional().ifPresent(rolling -> {
@@ -85,7 +85,7 @@ final class ReleaseDefaults {
     }
   }
 
-  /** In these, validation refuses an empty text. For 1.32 it means the default, as in earlier versions of Keelson. */
+  /** Returns the fields for which validation rejects "". For 1.32, "" means the default, as in earlier Keelson. */
   private static Stream<Field> defaultedOnlyIfAbsent(String kind, JsonNode object) {
     return switch (kind) {
       case "Job" ->

@@ -12,7 +12,7 @@ final class Requester {
         .omitEmpty();
   }
 
-  /** What has been asked for is signed as it is, or not at all. */
+  /** The spec is immutable: a request is signed as submitted, or not at all. */
   static void keep(CertificateSigningRequest request, CertificateSigningRequest old) {
     request.setSpec(old.spec().copy());
   }

@@ -17,11 +17,10 @@ import java.util.function.Function;
 /**
  * The changes that the server makes when an object of a kind is written (the strategies of Kubernetes' registry).
  *
- * @param off drops fields of features that are off, which the old object does not have either
- * @param creation sets what a new object begins with
- * @param change restores what an update cannot change silently
- * @param languages checks what is written in a language of its own: schemas, expressions; the old object is absent
- *     when there is none
+ * @param dropDisabled drops the fields of disabled features, unless the old object has them
+ * @param creation initializes a new object
+ * @param change restores the fields that an update cannot change, without an error
+ * @param extraCheck validates embedded schemas and expressions; on a create, the old object is absent
  */
 record Strategy<T extends ApiObject>(
     Function<JsonNode, T> view,
@@ -39,10 +38,10 @@ record Strategy<T extends ApiObject>(
     List<FieldError> errors(T object, T old, Release release);
   }
 
-  /** Objects are stored as they come. */
+  /** The strategy that changes nothing. */
   static final Strategy<ApiObject> PLAIN = plain(ApiObject::of);
 
-  /** Without any steps yet. */
+  /** Returns a strategy without steps, to build on. */
   static <T extends ApiObject> Strategy<T> of(ObjectType<T> type) {
     return plain(type::view);
   }
@@ -51,12 +50,12 @@ record Strategy<T extends ApiObject>(
     return new Strategy<>(view, (_, _, _) -> {}, (_, _) -> {}, (_, _) -> {}, (_, _, _) -> List.of());
   }
 
-  /** Adds a step after those that it has. */
+  /** Appends a step for creates. */
   Strategy<T> create(Consumer<T> step) {
     return createWithUser((object, _) -> step.accept(object));
   }
 
-  /** For objects that record the user who created them. */
+  /** Appends a step for creates that needs the requesting user. */
   Strategy<T> createWithUser(BiConsumer<T, User> step) {
     return new Strategy<>(view, off, creation.andThen(step), change, languages);
   }
@@ -65,7 +64,7 @@ record Strategy<T extends ApiObject>(
     return new Strategy<>(view, features, creation, change, languages);
   }
 
-  /** For kinds whose only gated fields are in a pod template. */
+  /** Drops disabled fields in the pod template, for kinds that have no other gated fields. */
   Strategy<T> template(Function<T, PodTemplateSpec> template) {
     return without((object, old, release) ->
         OffPodFeatures.dropOfSpec(template.apply(object).spec(), template.apply(old).spec(), release));

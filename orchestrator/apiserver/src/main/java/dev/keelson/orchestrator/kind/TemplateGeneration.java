@@ -24,7 +24,7 @@ final class TemplateGeneration {
     put(daemons, "1");
   }
 
-  /** Clients cannot set it. */
+  /** Increments the generation if the template changed, ignoring the client's value. */
   static void go(DaemonSet daemons, DaemonSet old) {
     var before = old.metadata().annotations().getOrDefault(ANNOTATION, "1");
     put(daemons, isChanged(daemons, old) ? next(before) : before);
@@ -34,7 +34,7 @@ final class TemplateGeneration {
     return !daemons.spec().template().sameAs(old.spec().template());
   }
 
-  /** For a write of the status. Unchanged annotations may be shared with the stored object, and are left alone. */
+  /** Restores the generation in a status update. Writes only if it differs, since the annotations may be shared. */
   static void keep(DaemonSet daemons, DaemonSet old) {
     var before = old.metadata().annotations().get(ANNOTATION);
     if (before != null && !before.equals(daemons.metadata().annotations().get(ANNOTATION))) {

@@ -36,7 +36,7 @@ import java.util.function.Consumer;
 final class Warnings {
   private Warnings() {}
 
-  /** The object is valid. The old one is missing on creation. */
+  /** Emits the warnings for a valid object. On a create, {@code old} is a missing node. */
   static void of(Resource resource, ObjectNode object, JsonNode old, Release release, Consumer<String> warnings) {
     if (!release.atLeast(Release.V1_33)) {
       return;

@@ -1,8 +1,9 @@
 /**
  * Everything that is specific to single kinds. {@link dev.keelson.orchestrator.kind.EveryKind} lists them all.
  *
- * <p>Enter at {@link dev.keelson.orchestrator.kind.BuiltInKinds} for writes, and at {@link
- * dev.keelson.orchestrator.kind.BuiltInKind} for one kind. Functions over views, without state.
+ * <p>Start at {@link dev.keelson.orchestrator.kind.BuiltInKinds} for writes, and at
+ * {@link dev.keelson.orchestrator.kind.BuiltInKind} for one kind. The package is stateless, and runs on the request's
+ * thread.
  *
  * <p>Must not know: HTTP, storage.
  */

@@ -8,21 +8,18 @@ import dev.keelson.orchestrator.view.View;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The schemas of custom resources from their definitions, with the fields that all objects have. */
+/** Builds the OpenAPI schemas of custom resources from their CRDs, adding the fields that all objects have. */
 final class CustomSchemas {
   static final String SELECTABLE_FIELDS = "x-kubernetes-selectable-fields";
 
   private CustomSchemas() {}
 
-  /**
-   * @param definition its schema, which is changed
-   * @param common the schemas of apiVersion, kind and metadata, as built-in kinds have them
-   */
+  /** Builds a kind's schema by modifying the CRD's. {@code common} has those of apiVersion, kind and metadata. */
   static ObjectNode kind(JsonNode definition, Dialect dialect, ObjectNode common) {
     var schema = JSONSchemaProps.of(definition).toOptional().orElseGet(JSONSchemaProps::empty);
     if (dialect == Dialect.V2) {
       if (schema.isEmpty() || isOpen(schema)) {
-        // A type with some fields would have kubectl refuse all others.
+        // If the type listed some fields, kubectl would reject all others.
         return JSONSchemaProps.empty().setType("object").tree();
       }
       simplify(schema);
@@ -48,13 +45,13 @@ final class CustomSchemas {
     parts(schema).forEach(CustomSchemas::unfold);
   }
 
-  /** The common schemas are shared, not copied: a definition may have thousands of embedded objects. */
+  /** The common schemas are shared, not copied: a CRD may have thousands of embedded objects. */
   private static JSONSchemaProps complete(JSONSchemaProps schema, ObjectNode common) {
     schema.editProperties().putAll(new MapView<>(common, JSONSchemaProps.VALUES));
     return schema;
   }
 
-  /** Embedded objects have those fields too, and kubectl refuses what a schema does not name. */
+  /** Adds the common fields to embedded resources, because kubectl rejects fields that a schema does not name. */
   private static void completeEmbedded(JSONSchemaProps schema, ObjectNode common) {
     parts(schema).forEach(part -> {
       completeEmbedded(part, common);
@@ -81,17 +78,17 @@ final class CustomSchemas {
       }
     }
     if (schema.type().equals("array") && !schema.hasItems()) {
-      // One such list, and kubectl can read no schema at all.
+      // A single array without items makes kubectl fail to parse the whole document.
       schema.removeType();
     }
     allowNull(schema);
-    // What OpenAPI 2.0 cannot say, or kubectl would hold against an object that is right.
+    // OpenAPI 2.0 cannot express these, or they would make kubectl reject valid objects.
     schema.removeAnyOf().removeOneOf().removeAllOf().removeNot().removeNullable().removeDefault()
         .removeXKubernetesValidations();
     parts(schema).forEach(CustomSchemas::simplify);
   }
 
-  /** To kubectl null is nothing, and nothing is not what is required. */
+  /** Makes nullable fields optional, because kubectl treats null as a missing field. */
   private static void allowNull(JSONSchemaProps schema) {
     schema.required().removeIf(name -> schema.properties().getOrZero(name).nullable());
     if (schema.required().isEmpty() || JSONSchemaProps.of(schema.additionalProperties()).nullable()) {

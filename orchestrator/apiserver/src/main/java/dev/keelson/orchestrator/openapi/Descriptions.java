@@ -7,7 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
 
-/** The descriptions of types and fields from Kubernetes, collected by the build. */
+/** The descriptions of types and fields from Kubernetes, collected by the build. Unknown ones are empty. */
 final class Descriptions {
   private static final String FILE = "descriptions.tsv";
   private static final byte[] NOTHING = {};
@@ -18,7 +18,7 @@ final class Descriptions {
     this.texts = texts;
   }
 
-  /** The file as it is; without one, nothing is described. */
+  /** Returns the raw file, or no bytes if it is missing. */
   static byte[] read() {
     try (var file = Descriptions.class.getResourceAsStream(FILE)) {
       return file == null ? NOTHING : file.readAllBytes();
@@ -38,12 +38,10 @@ final class Descriptions {
     texts.put(line.substring(0, end), line.substring(end + 1).replace("\\n", "\n").replace("\\\\", "\\"));
   }
 
-  /** Empty where nothing is known. */
   String of(StructShape struct) {
     return field(struct, "");
   }
 
-  /** Empty where nothing is known. */
   String field(StructShape struct, String name) {
     return texts.getOrDefault(struct.groupVersion() + "\t" + struct.type() + "\t" + name, "");
   }

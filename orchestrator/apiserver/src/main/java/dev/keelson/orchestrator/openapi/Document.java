@@ -7,10 +7,10 @@ import java.util.SortedMap;
 import java.util.function.Supplier;
 
 /**
- * A document in parts, each created while it is written, because all of them may not fit into memory. The paths come
- * first, because they determine which schemas are needed. Can be written once.
+ * An OpenAPI document whose parts are created while it is written, because all of them may not fit into memory. The
+ * paths come first, because they determine which schemas are needed. It can be written only once.
  *
- * @param head what stands before the rest
+ * @param head the top-level fields before the paths
  */
 record Document(
     ObjectNode head,

@@ -10,7 +10,7 @@ import java.util.HexFormat;
 final class Fingerprint {
   private final byte[] tables;
 
-  /** @param tables all texts that documents are built from: types and descriptions */
+  /** {@code tables} are the static inputs of all documents, such as types and descriptions. */
   Fingerprint(byte[]... tables) {
     var digest = Sha256.newDigest();
     for (var table : tables) {
@@ -19,12 +19,7 @@ final class Fingerprint {
     this.tables = digest.digest();
   }
 
-  /**
-   * The hash of a document.
-   *
-   * @param resources those that it describes
-   * @param more of what else is in it
-   */
+  /** Returns the hash of a document that describes {@code resources}; {@code more} identifies its other content. */
   String of(Collection<Resource> resources, String more) {
     var digest = Sha256.newDigest();
     digest.update(tables);

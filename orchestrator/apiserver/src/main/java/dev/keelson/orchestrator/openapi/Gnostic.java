@@ -19,7 +19,7 @@ import java.util.zip.InflaterInputStream;
  * documents use. Values without a fixed type are encoded as YAML, of which JSON is a subset.
  */
 final class Gnostic {
-  /** The numbers of methods in PathItem. */
+  /** The field numbers of the HTTP methods in PathItem. */
   private static final Map<String, Integer> METHODS = Map.of("get", 2, "put", 3, "post", 4, "delete", 5, "patch", 8);
   private static final int PATH_PARAMETERS = 9;
 
@@ -37,7 +37,7 @@ final class Gnostic {
         new ProtoMessage().message(1, named(schema.getKey(), GnosticSchema.of(schema.getValue().get())))));
   }
 
-  /** A message with many elements. Its length comes first, so the elements are kept compressed until it is known. */
+  /** Writes a large message. Its length comes first, so the elements are kept compressed until it is known. */
   private static void part(OutputStream out, int number, Iterator<ProtoMessage> elements) throws IOException {
     var waiting = new ByteArrayOutputStream();
     int length = 0;
@@ -58,7 +58,7 @@ final class Gnostic {
     return new ProtoMessage().text(1, name).message(2, value);
   }
 
-  /** NamedAny, for extensions. */
+  /** Encodes an extension as a NamedAny. */
   static ProtoMessage extension(String name, JsonNode value) {
     // JSON is YAML too, and much faster to write. Clients compare the text of this one extension.
     return named(name, name.equals(CustomSchemas.SELECTABLE_FIELDS)
@@ -97,7 +97,7 @@ final class Gnostic {
     return written;
   }
 
-  /** ResponseValue with a Response in it. */
+  /** Encodes a ResponseValue that contains a Response. */
   private static ProtoMessage response(JsonNode response) {
     var written = new ProtoMessage().text(1, response.path("description").asText());
     if (response.has("schema")) {
@@ -106,7 +106,7 @@ final class Gnostic {
     return new ProtoMessage().message(1, written);
   }
 
-  /** ParametersItem: in it a Parameter, in it a body, or one that is not a body, in it the kind of its place. */
+  /** Encodes a ParametersItem. Its Parameter holds a BodyParameter, or a NonBodyParameter for a query or path. */
   private static ProtoMessage parameter(JsonNode parameter) {
     return new ProtoMessage().message(1, switch (parameter.path("in").asText()) {
       case "body" -> new ProtoMessage().message(1, body(parameter));

@@ -7,7 +7,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 
-/** Writes a document as JSON. Used for one document. */
+/** Writes an OpenAPI document as JSON. An instance lives for one call of {@link #write}. */
 final class JsonDocument {
   private final OutputStream out;
   private boolean first;

@@ -13,9 +13,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/** The OpenAPI documents. Each is created on the first request, and kept until its resources change. Any thread. */
+/** Provides the OpenAPI documents. Each is built on first use and cached until its resources change. Thread-safe. */
 public final class OpenApi {
-  /** As answers name it; clients ask for it with an {@code @} before {@code v1.0}, which is no media type to Go. */
+  /** The type in responses. Clients request it with an {@code @} before {@code v1.0}, which Go cannot parse. */
   private static final String PROTOBUF = "application/com.github.proto-openapi.spec.v2.v1.0+protobuf";
 
   private static final String JSON = "application/json";
@@ -50,27 +50,27 @@ public final class OpenApi {
     return new OpenApi(other, neighbours, schema, descriptions);
   }
 
-  /** {@code /openapi/v3}: where the documents are. */
+  /** Returns {@code /openapi/v3}, the index of the documents. */
   public Page v3Index() {
     return page("v3", JSON, all(), beside(), out -> out.write(index()));
   }
 
   /**
-   * The document of one group and version; empty when there is none.
+   * Returns the document of one group version, if it exists.
    *
-   * @param path below {@code /openapi/v3/}: {@code api/v1}, {@code apis/apps/v1}
+   * @param path the path below {@code /openapi/v3/}, such as {@code api/v1} or {@code apis/apps/v1}
    */
   public Optional<Page> v3(String path) {
     return registry.get().versions().stream().filter(version -> version.path().equals(path)).findFirst()
         .map(this::v3Page);
   }
 
-  /** {@code /openapi/v2} as JSON. */
+  /** Returns {@code /openapi/v2} as JSON. */
   public Page v2() {
     return page("v2", JSON, all(), beside(), out -> JsonDocument.write(v2Document(), Dialect.V2, out));
   }
 
-  /** {@code /openapi/v2} as protobuf, the only form that kubectl asks for. */
+  /** Returns {@code /openapi/v2} as protobuf, the only form that kubectl asks for. */
   public Page v2Protobuf() {
     return page("v2.pb", PROTOBUF, all(), beside(), out -> Gnostic.write(v2Document(), out));
   }
@@ -85,7 +85,7 @@ public final class OpenApi {
     return new V2Document(schema, Descriptions.of(descriptions)).of(all(), neighbours.get());
   }
 
-  /** What is not in the registry. */
+  /** Returns a text that changes whenever the document of an aggregated server does. */
   private String beside() {
     return neighbours.get().stream().map(each -> each.version() + each.hash() + each.v2().digest())
         .collect(Collectors.joining());

@@ -4,14 +4,14 @@ import dev.keelson.orchestrator.resource.GroupVersion;
 import java.util.List;
 
 /**
- * One method of one path.
+ * An OpenAPI operation: one HTTP method of one path.
  *
- * @param method of HTTP, in lower case
- * @param action as {@code x-kubernetes-action} names it
- * @param id unique in a document
- * @param body the schema of what is sent; empty for nothing
- * @param answer the schema of what comes back; empty for text
- * @param version the kind's own, which for scale and the like is not the resource's
+ * @param method the HTTP method, in lower case
+ * @param action the value of {@code x-kubernetes-action}
+ * @param id the operationId, unique in a document
+ * @param body the schema of the request body; empty if there is none
+ * @param answer the schema of the response; empty for plain text
+ * @param version the version of the kind, which differs from the resource's for subresources such as scale
  */
 record Operation(
     String method,

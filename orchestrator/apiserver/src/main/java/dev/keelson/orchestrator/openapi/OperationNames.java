@@ -2,7 +2,7 @@ package dev.keelson.orchestrator.openapi;
 
 import dev.keelson.orchestrator.resource.Resource;
 
-/** The ids of operations: {@code readCoreV1NamespacedPodStatus}. */
+/** Builds operation IDs, such as {@code readCoreV1NamespacedPodStatus}. */
 final class OperationNames {
   private final String version;
   private final String scope;

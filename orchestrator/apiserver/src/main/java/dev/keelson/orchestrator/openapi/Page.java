@@ -17,7 +17,7 @@ import java.util.zip.GZIPOutputStream;
 public final class Page {
   private static final int PIECE_BYTES = 64 << 10;
 
-  /** Compressed; a larger one is not kept in two forms. */
+  /** Above this compressed size, the uncompressed form is not cached. */
   private static final int KEPT_BYTES_MAX = 2 << 20;
 
   private final String contentType;
@@ -40,12 +40,12 @@ public final class Page {
     return contentType;
   }
 
-  /** Changes when the document does; for {@code ?hash=} and, in quotes, for {@code ETag}. */
+  /** Returns the content hash, for {@code ?hash=} and, in quotes, for {@code ETag}. */
   public String hash() {
     return hash;
   }
 
-  /** For clients that cannot read the compressed one. */
+  /** Returns the uncompressed document, for clients that do not accept gzip. */
   public byte[] body() {
     return gzip.length > KEPT_BYTES_MAX ? inflated() : body.get();
   }
@@ -72,7 +72,7 @@ public final class Page {
     return compressed.toByteArray();
   }
 
-  /** A third larger in a third of the time. */
+  /** The fastest level: its output is a third larger, and takes a third of the time. */
   private static final class Quick extends GZIPOutputStream {
     Quick(OutputStream out) throws IOException {
       super(out, PIECE_BYTES);

@@ -6,7 +6,7 @@ import java.util.List;
  * A parameter of a request.
  *
  * @param place {@code path} or {@code query}
- * @param type of JSON
+ * @param type the JSON type
  */
 record Parameter(String name, String place, String type, String description) {
   static final Parameter NAMESPACE = path("namespace", "namespace of the object");

@@ -5,8 +5,8 @@ import java.util.List;
 /**
  * A path with its operations.
  *
- * @param path as {@code /api/v1/namespaces/{namespace}/pods}
- * @param parameters those in the path
+ * @param path a template such as {@code /api/v1/namespaces/{namespace}/pods}
+ * @param parameters the parameters in the path
  */
 record PathEntry(String path, List<Parameter> parameters, List<Operation> operations) {
   PathEntry {

@@ -10,12 +10,12 @@ final class ProtoMessage {
 
   private final ByteArrayOutputStream out = new ByteArrayOutputStream();
 
-  /** Empty texts are left out: they are the default. */
+  /** Writes a string field, unless it is empty, which is the default. */
   ProtoMessage text(int number, String text) {
     return text.isEmpty() ? this : element(number, text);
   }
 
-  /** An element of a repeated field, or one that is there though it is empty. */
+  /** Writes a string even if it is empty, as an element of a repeated field must be. */
   ProtoMessage element(int number, String text) {
     return bytes(number, text.getBytes(StandardCharsets.UTF_8));
   }

@@ -10,9 +10,7 @@ import dev.keelson.orchestrator.schema.StructShape;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * Writes the paths of a resource, and adds the types that they use to the document's schemas. Used for one document.
- */
+/** Builds the paths of resources for one document, and adds the types that they use to its schemas. */
 final class ResourcePaths {
   private final Schema schema;
   private final SchemaWriter schemas;
@@ -127,7 +125,7 @@ final class ResourcePaths {
     return new Operation(method, action, id, body, answer, resource.version(), resource.kind(), parameters);
   }
 
-  /** The list's own kind; empty for resources without lists. */
+  /** Adds the schema of the resource's list and returns its name, or "" if the resource has no list. */
   private String list(Resource resource) {
     if (resource.isCustom()) {
       var identity = groupVersionKind(resource.version(), resource.listKind());

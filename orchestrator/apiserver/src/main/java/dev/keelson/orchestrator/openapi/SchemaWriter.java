@@ -22,7 +22,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 
-/** Writes the schemas of types, including all types that they refer to. Used for one document. */
+/** Collects one document's schemas, with all types that they refer to. Only the thread that builds it uses this. */
 final class SchemaWriter {
   private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
 
@@ -32,7 +32,7 @@ final class SchemaWriter {
   private final CommonTypes common;
   private final TreeMap<String, ObjectNode> schemas = new TreeMap<>();
 
-  /** Those of custom resources, which are large: each is made when it is written. */
+  /** The schemas of custom resources. They are large, so each is built only when it is written. */
   private final TreeMap<String, Supplier<ObjectNode>> custom = new TreeMap<>();
 
   private final Deque<StructShape> wanted = new ArrayDeque<>();
@@ -53,7 +53,7 @@ final class SchemaWriter {
     return name;
   }
 
-  /** Adds a kind under the name of the version in which it is served, with that version's name in it. */
+  /** Adds a kind under the name of the version that serves it, and lists that group, version and kind in it. */
   String addKind(String name, StructShape struct, ObjectNode groupVersionKind) {
     known.add(name);
     if (!schemas.containsKey(name)) {
@@ -66,7 +66,7 @@ final class SchemaWriter {
     return name;
   }
 
-  /** Adds the kind of a custom resource, whose schema its definition has. */
+  /** Adds the kind of a custom resource, with the schema from its CRD. */
   String addCustom(String name, Custom version, ObjectNode groupVersionKind, StructShape model) {
     var fields = commonFields(model);
     known.add(name);
@@ -77,7 +77,7 @@ final class SchemaWriter {
     return name;
   }
 
-  /** Adds lists of a kind that was added. */
+  /** Adds the list type of a custom kind that was added before. */
   String addCustomList(String name, String kind, Custom version, ObjectNode groupVersionKind, StructShape model) {
     known.add(name);
     var list = CustomSchemas.list(reference(kind), commonFields(model));
@@ -107,7 +107,7 @@ final class SchemaWriter {
     return name;
   }
 
-  /** All that was added, and all that it refers to, by name. */
+  /** Returns all added schemas and those that they refer to, by name. */
   SortedMap<String, Supplier<ObjectNode>> all() {
     while (!wanted.isEmpty()) {
       var struct = wanted.remove();
@@ -166,7 +166,7 @@ final class SchemaWriter {
     return own.isEmpty() && field.shape() instanceof StructShape ? StructFields.text(field.name()) : own;
   }
 
-  /** In OpenAPI 3.0 nothing may stand beside a reference. */
+  /** Wraps a reference in allOf, because OpenAPI 3.0 allows no other field beside a reference. */
   private static ObjectNode wrapped(ObjectNode reference) {
     var schema = NODES.objectNode();
     schema.putArray("allOf").add(reference);

@@ -100,7 +100,7 @@ final class StructFields {
 
   private StructFields() {}
 
-  /** Empty where nothing is known. */
+  /** Returns the description, or "" if there is none. */
   static String text(String field) {
     return TEXTS.getOrDefault(field, "");
   }

@@ -29,14 +29,14 @@ final class TypeNames {
     return of(struct.groupVersion(), struct.type());
   }
 
-  /** @param groupVersion as in the schema's table: {@code core/v1} */
+  /** Returns the name of a type. {@code groupVersion} is spelled as in the schema's table: {@code core/v1}. */
   static String of(String groupVersion, String type) {
     var slash = groupVersion.indexOf('/');
     var folder = groupVersion.substring(0, slash);
     return PACKAGES.getOrDefault(folder, BUILT_IN + folder + ".") + groupVersion.substring(slash + 1) + "." + type;
   }
 
-  /** The kind of a resource; that of a custom one is called after its group: {@code com.example.stable.v1.CronTab}. */
+  /** Returns the name of a kind. Custom kinds have their reversed group: {@code com.example.stable.v1.CronTab}. */
   static String of(Resource resource) {
     return resource.isCustom() ? custom(resource, resource.kind()) : of(resource.version(), resource.kind());
   }
@@ -51,12 +51,12 @@ final class TypeNames {
     return String.join(".", parts) + "." + resource.version().version() + "." + kind;
   }
 
-  /** A kind in the version in which it is served, which may be older than its shape. */
+  /** Returns the name of a kind in the version that serves it, which may be older than its shape. */
   static String of(GroupVersion version, String kind) {
     return of(folder(version) + "/" + version.version(), kind);
   }
 
-  /** {@code rbac} for {@code rbac.authorization.k8s.io}. */
+  /** Returns the Go package of a group, such as {@code rbac} for {@code rbac.authorization.k8s.io}. */
   static String folder(GroupVersion version) {
     var group = version.group();
     var dot = group.indexOf('.');
@@ -66,7 +66,7 @@ final class TypeNames {
     return dot < 0 ? group : group.substring(0, dot);
   }
 
-  /** {@code CoreV1}, as operations are named. */
+  /** Returns the group version as operation IDs spell it, such as {@code CoreV1}. */
   static String title(GroupVersion version) {
     return capitalized(folder(version)) + capitalized(version.version());
   }

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Map.Entry;
 import java.util.stream.Stream;
 
-/** The OpenAPI 2.0 document for all resources. */
+/** Builds the OpenAPI 2.0 document for all resources. */
 final class V2Document {
   private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
 
@@ -23,9 +23,7 @@ final class V2Document {
     this.resourcePaths = new ResourcePaths(schema, schemas);
   }
 
-  /**
-   * @param neighbours documents of aggregated servers, which are included; definitions of the same name are identical
-   */
+  /** Includes the documents of aggregated servers. Definitions of the same name are assumed equal. */
   Document of(Collection<Resource> resources, List<AggregatedDocument> neighbours) {
     var head = NODES.objectNode().put("swagger", "2.0");
     head.set("info", NODES.objectNode().put("title", "Kubernetes").put("version", "unversioned"));

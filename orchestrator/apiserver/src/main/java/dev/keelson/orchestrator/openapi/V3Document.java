@@ -8,7 +8,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 
-/** The OpenAPI 3.0 document for the resources of one group and version. */
+/** Builds the OpenAPI 3.0 document for the resources of one group and version. */
 final class V3Document {
   static final List<String> PATCHES = List.of("application/json-patch+json", "application/merge-patch+json",
       "application/strategic-merge-patch+json", "application/apply-patch+yaml");
@@ -25,7 +25,7 @@ final class V3Document {
     this.resourcePaths = new ResourcePaths(schema, schemas);
   }
 
-  /** What the bodies of a patch of this resource may be; kubectl chooses by it. */
+  /** Returns the patch media types that a resource accepts; kubectl chooses its patch format from them. */
   static List<String> patches(Resource resource) {
     return resource.isCustom() ? PATCHES.stream().filter(type -> !type.contains("strategic")).toList() : PATCHES;
   }

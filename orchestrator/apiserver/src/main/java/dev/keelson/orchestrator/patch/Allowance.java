@@ -2,7 +2,7 @@ package dev.keelson.orchestrator.patch;
 
 import com.fasterxml.jackson.databind.JsonNode;
 
-/** Limits the work of one patch, by an estimate of the processed bytes of JSON. Owned by one patch. */
+/** Limits the work of one patch, by an estimate of the JSON bytes processed. Used by one request's thread. */
 final class Allowance {
   private static final int VALUE_BYTES = 4;
 

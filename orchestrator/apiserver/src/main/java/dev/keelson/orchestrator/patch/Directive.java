@@ -9,13 +9,13 @@ final class Directive {
   /** {@code replace}, {@code delete} or {@code merge}: applies to the object that contains it. */
   static final String PATCH = "$patch";
 
-  /** Names of the members that stay. */
+  /** Lists the members to keep; all others are removed. */
   static final String RETAIN_KEYS = "$retainKeys";
 
-  /** Before a list's name: the order in which its items shall be. */
+  /** The prefix of a list's name for the directive that orders its items. */
   static final String ELEMENT_ORDER = "$setElementOrder";
 
-  /** Before a list's name: the scalars that shall go. */
+  /** The prefix of a list's name for the directive that deletes scalars from it. */
   static final String DELETIONS = "$deleteFromPrimitiveList";
 
   static final String DELETE = "delete";
@@ -37,7 +37,7 @@ final class Directive {
     return item.has(PATCH);
   }
 
-  /** An unknown or misplaced {@code $patch}. */
+  /** Returns the error for an unknown or misplaced {@code $patch}. */
   static RuntimeException unknown(JsonNode directive, JsonNode patch) {
     return PatchRefusals.unfit("unknown patch type: " + GoText.of(directive) + " in map: " + GoText.of(patch));
   }
@@ -51,7 +51,7 @@ final class Directive {
     return clean(data, true);
   }
 
-  /** For data that replaces a value or joins a list. Its nulls stay, and are decoded as zero values. */
+  /** Removes directives from data that replaces a value or joins a list. Nulls stay, and decode as zero values. */
   static void strip(JsonNode data) {
     clean(data, false);
   }

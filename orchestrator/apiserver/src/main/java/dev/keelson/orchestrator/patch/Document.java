@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.value.Trees;
 
-/** The document that a JSON patch changes. Owned by one patch. */
+/** The document that a JSON patch changes. One request's thread uses an instance. */
 final class Document {
   private final Allowance copied = new Allowance(Limits.COPIED_BYTES_MAX);
   private final Allowance moved = new Allowance(Limits.MOVED_BYTES_MAX);
@@ -20,7 +20,7 @@ final class Document {
     return root;
   }
 
-  /** @param value becomes part of the document */
+  /** Inserts {@code value} itself, not a copy. */
   void add(Pointer path, JsonNode value) {
     var parent = parent(path);
     requireShallow(path, value);
@@ -72,7 +72,7 @@ final class Document {
     return Trees.same(path.isRoot() ? root : valueAt(path), expected);
   }
 
-  /** Null for a member that is not there. */
+  /** Returns JSON null for a missing member. */
   private JsonNode valueAt(Pointer path) {
     var value = switch (parent(path)) {
       case ObjectNode object -> object.get(path.last());
@@ -82,7 +82,7 @@ final class Document {
     return value == null ? NullNode.instance : value;
   }
 
-  /** The container that holds the place. */
+  /** Returns the object or array that contains the path's target. */
   private JsonNode parent(Pointer path) {
     if (path.isRoot()) {
       throw PatchRefusals.inapplicable();

@@ -23,7 +23,7 @@ final class GoText {
     return node.isNull() ? "<nil>" : node.asText();
   }
 
-  /** The type that Go gives a JSON value which it knows nothing about. */
+  /** Returns the Go type of a JSON value that is decoded without a schema. */
   static String type(JsonNode node) {
     return switch (node.getNodeType()) {
       case OBJECT, POJO -> "map[string]interface {}";

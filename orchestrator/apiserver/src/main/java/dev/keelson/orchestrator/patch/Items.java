@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
  * @param key the member that identifies an item; empty for a list of scalars
  */
 record Items(String key) {
-  /** Items of one list are all objects or all of one scalar type. */
+  /** Checks that the items are all objects or all of one scalar type, and finds their merge key. */
   static Items of(Slot slot, ArrayNode original, ArrayNode patch) {
     var first = original.isEmpty() ? patch.path(0) : original.path(0);
     for (var list : List.of(original, patch)) {
@@ -41,7 +41,7 @@ record Items(String key) {
     return !key.isEmpty();
   }
 
-  /** Equal for items that are the same one. */
+  /** Returns the text that identifies an item: its merge key's value, or the scalar itself. */
   String identity(JsonNode item) {
     if (!keyed()) {
       return scalar(item);
@@ -52,7 +52,7 @@ record Items(String key) {
     return scalar(item.get(key));
   }
 
-  /** Where items stand; of doubles, the first. */
+  /** Returns the index of each item by its identity. Among duplicates, the first counts. */
   Map<String, Integer> places(List<JsonNode> items) {
     var places = new HashMap<String, Integer>();
     for (var i = 0; i < items.size(); i++) {
@@ -61,7 +61,7 @@ record Items(String key) {
     return places;
   }
 
-  /** The items of a patch follow each other as its order says; items to delete do not count. */
+  /** Checks that the patch's items are in the order of {@code $setElementOrder}. Items to delete do not count. */
   void requireOrder(List<JsonNode> patch, List<JsonNode> order) {
     if (order.isEmpty()) {
       return;
@@ -84,8 +84,8 @@ record Items(String key) {
   }
 
   /**
-   * Those that the patch names in the patch's order, and between them the others in the object's order, as near to
-   * where they were as that allows.
+   * Sorts the items that the patch names in the patch's order. The others keep the object's order, and stay as near to
+   * their old positions as possible.
    */
   List<JsonNode> inOrder(List<JsonNode> merged, List<JsonNode> patchOrder, List<JsonNode> serverOrder) {
     var patchPlaces = places(patchOrder);

@@ -17,12 +17,12 @@ import java.util.Optional;
 public final class JsonPatch {
   private JsonPatch() {}
 
-  /** All operations or none. */
+  /** Returns a patched copy. Throws a refusal if any operation fails. */
   public static ObjectNode apply(ObjectNode original, JsonNode patch) {
     return run(original, patch, false).orElseThrow(PatchRefusals::inapplicable);
   }
 
-  /** The same, but empty if a {@code test} operation fails. A refusal names the operation that cannot be applied. */
+  /** Like {@link #apply}, but returns empty if a {@code test} fails. A refusal names the failed operation. */
   public static Optional<ObjectNode> applyIfTestsHold(ObjectNode original, JsonNode patch) {
     return run(original, patch, true);
   }

@@ -33,7 +33,7 @@ final class ListMerge {
   }
 
   /**
-   * With {@code $setElementOrder}: items it names in its order, the others where they were among them
+   * Merges with {@code $setElementOrder}: named items take its order, and the others keep their places among them
    * (design proposal "preserve order in strategic merge patch").
    */
   static ArrayNode ordered(ArrayNode original, ArrayNode patch, ArrayNode order, Slot slot) {
@@ -50,7 +50,7 @@ final class ListMerge {
     return array(list(list).stream().filter(item -> !gone.contains(scalars.identity(item))).toList());
   }
 
-  /** A union; doubles go. */
+  /** Returns the union, without duplicates. */
   private ArrayNode scalars(List<JsonNode> original, List<JsonNode> patch) {
     var union = new LinkedHashMap<String, JsonNode>();
     original.forEach(item -> union.putIfAbsent(items.identity(item), item));

@@ -77,7 +77,7 @@ final class MapMerge {
     return member.startsWith(Directive.ELEMENT_ORDER) || member.startsWith(Directive.DELETIONS);
   }
 
-  /** Lists whose order the patch sets are merged here, and are then done with. */
+  /** Merges the lists that have a {@code $setElementOrder}, and removes them from the patch. */
   private void orderedLists() {
     for (var member : namesThatStartWith(Directive.ELEMENT_ORDER)) {
       var order = patch.remove(member);

@@ -50,7 +50,7 @@ sealed interface Operation {
     }
   }
 
-  /** Kubernetes takes any list of objects for a patch and finds out what is wrong with them when it applies them. */
+  /** Parses an operation. Kubernetes decodes any object, so an invalid one is reported as inapplicable. */
   static Operation read(JsonNode node) {
     if (!(node instanceof ObjectNode object)) {
       throw PatchRefusals.notDecoded(node, "value of type handlers.jsonPatchOp");

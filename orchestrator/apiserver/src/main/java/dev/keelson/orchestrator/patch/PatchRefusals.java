@@ -11,17 +11,17 @@ import dev.keelson.orchestrator.value.Trees;
 final class PatchRefusals {
   private PatchRefusals() {}
 
-  /** The patch is well formed but this object cannot take it. Kubernetes does not say why. */
+  /** The patch is well formed but does not apply to this object. Kubernetes does not say why. */
   static Refusal inapplicable() {
     return new Refusal(Reason.INVALID, "the server rejected our request due to an error in our request", Details.NONE);
   }
 
-  /** @param goType what Kubernetes reads the patch into; its clients see it in the message */
+  /** {@code goType} is the type into which Kubernetes decodes the patch; clients see it in the message. */
   static Refusal notDecoded(JsonNode found, String goType) {
     return Refusals.badRequest("error decoding patch: " + unmarshal(found, goType));
   }
 
-  /** A strategic patch is read by another function, which says less. */
+  /** Like {@link #notDecoded}, with Kubernetes' shorter message for strategic merge patches. */
   static Refusal notStrategic(JsonNode found) {
     return Refusals.badRequest(unmarshal(found, "value of type map[string]interface {}"));
   }

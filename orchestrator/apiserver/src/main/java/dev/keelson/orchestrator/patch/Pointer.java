@@ -3,11 +3,7 @@ package dev.keelson.orchestrator.patch;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * A JSON pointer (RFC 6901).
- *
- * @param tokens unescaped; none for the document itself
- */
+/** A JSON pointer (RFC 6901), as its unescaped tokens. The pointer to the whole document has none. */
 record Pointer(List<String> tokens) {
   Pointer {
     tokens = List.copyOf(tokens);

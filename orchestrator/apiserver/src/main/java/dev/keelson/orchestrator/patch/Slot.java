@@ -23,7 +23,7 @@ record Slot(Shape shape, PatchStrategy strategy) {
     };
   }
 
-  /** Of a list's items. */
+  /** Returns the shape of the list's items. */
   Shape items() {
     return shape instanceof ListShape list ? list.items() : AnyShape.ANY;
   }

@@ -12,7 +12,7 @@ import java.util.function.Predicate;
 /**
  * The response format that a client requests.
  *
- * @param pretty indented, for people
+ * @param pretty whether the output is indented
  */
 public record Acceptance(Encoding encoding, Form form, boolean pretty) {
   private static final String JSON = "application/json";
@@ -24,14 +24,14 @@ public record Acceptance(Encoding encoding, Form form, boolean pretty) {
 
   private static final Memo<List<Acceptance>> OFFERS = new Memo<>(Acceptance::offers);
 
-  /** Media types of answers. */
+  /** The media types of responses. */
   public enum Encoding {
     JSON,
     YAML,
     PROTOBUF
   }
 
-  /** What of an object is wanted. */
+  /** The representation of an object: complete, as a Table, or as PartialObjectMetadata. */
   public enum Form {
     WHOLE,
     TABLE,
@@ -39,7 +39,7 @@ public record Acceptance(Encoding encoding, Form form, boolean pretty) {
   }
 
   /**
-   * Picks the first that the client accepts and that there is, of what has no protobuf.
+   * Negotiates the format of a response that has no protobuf encoding.
    *
    * @throws dev.keelson.orchestrator.status.Refusal 406
    */
@@ -49,7 +49,7 @@ public record Acceptance(Encoding encoding, Form form, boolean pretty) {
   }
 
   /**
-   * The same for objects of built-in types. Tables have no protobuf.
+   * Negotiates the format for a built-in type. Tables have no protobuf.
    *
    * @throws dev.keelson.orchestrator.status.Refusal 406
    */
@@ -59,7 +59,7 @@ public record Acceptance(Encoding encoding, Form form, boolean pretty) {
   }
 
   /**
-   * The same for objects of custom types: of them, only the metadata have protobuf.
+   * Negotiates the format for a custom type, where only PartialObjectMetadata has protobuf.
    *
    * @throws dev.keelson.orchestrator.status.Refusal 406
    */
@@ -69,7 +69,7 @@ public record Acceptance(Encoding encoding, Form form, boolean pretty) {
   }
 
   /**
-   * The same for a watch of a custom type, whose events have no YAML.
+   * Negotiates the format for a watch of a custom type, whose events have no YAML.
    *
    * @throws dev.keelson.orchestrator.status.Refusal 406
    */
@@ -80,7 +80,7 @@ public record Acceptance(Encoding encoding, Form form, boolean pretty) {
   }
 
   /**
-   * The same for what has no metadata, and so no other form than its own.
+   * Negotiates the format for a response without metadata, which has no Table or metadata form.
    *
    * @throws dev.keelson.orchestrator.status.Refusal 406
    */
@@ -88,7 +88,7 @@ public record Acceptance(Encoding encoding, Form form, boolean pretty) {
     return find(call, offer -> offer.form() == Form.WHOLE).orElseThrow(Acceptance::refusal);
   }
 
-  /** For errors, which are always sent. */
+  /** Negotiates the format of an error. Never fails, but falls back to JSON. */
   public static Acceptance ofError(HttpCall call) {
     return find(call, _ -> true)
         .map(offer -> new Acceptance(offer.encoding(), Form.WHOLE, offer.pretty()))
@@ -142,7 +142,7 @@ public record Acceptance(Encoding encoding, Form form, boolean pretty) {
         : call.header("user-agent").filter(Acceptance::isReadByPeople).isPresent();
   }
 
-  /** As apiserver's isPrettyPrint. */
+  /** Follows apiserver's isPrettyPrint. */
   private static boolean isReadByPeople(String agent) {
     return agent.startsWith("curl") || agent.startsWith("Wget") || agent.startsWith("Mozilla/5.0");
   }

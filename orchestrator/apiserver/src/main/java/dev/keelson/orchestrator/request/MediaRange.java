@@ -15,7 +15,7 @@ import java.util.Map;
  * @param weight 0 to 1
  */
 record MediaRange(String type, Map<String, String> parameters, double weight) {
-  /** The clauses of an Accept header, the most wanted first, otherwise in the order given. */
+  /** Parses an Accept header, and sorts its clauses by descending weight, keeping the order of equal ones. */
   static List<MediaRange> of(String header) {
     var ranges = new ArrayList<MediaRange>();
     for (var clause : header.split(",", -1)) {

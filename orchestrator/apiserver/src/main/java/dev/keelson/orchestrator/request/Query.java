@@ -18,7 +18,7 @@ public final class Query {
     return new Query(call.query());
   }
 
-  /** Empty when absent. */
+  /** Returns the value, or "" if the parameter is absent. */
   public String text(String name) {
     var values = parameters.getOrDefault(name, List.of());
     return values.isEmpty() ? "" : values.getFirst();
@@ -32,7 +32,7 @@ public final class Query {
     return parameters.containsKey(name);
   }
 
-  /** As apimachinery reads booleans: present is true, unless it says false or 0. */
+  /** Reads a boolean like apimachinery: a parameter that is present is true, unless it is "false" or "0". */
   public boolean flag(String name) {
     if (!has(name)) {
       return false;
@@ -40,11 +40,7 @@ public final class Query {
     return !text(name).equals("0") && !text(name).equalsIgnoreCase("false");
   }
 
-  /**
-   * Empty when absent.
-   *
-   * @throws dev.keelson.orchestrator.status.Refusal 400 in the words of Go when it is no number
-   */
+  /** Returns the number, or empty if it is absent. Throws a refusal (400) with Go's message if it is malformed. */
   public Optional<Long> number(String name) {
     var text = text(name);
     if (text.isEmpty()) {

@@ -34,7 +34,7 @@ public final class RequestReader {
     return path.substring(start, end);
   }
 
-  /** Takes the version off the front of a path that leads on to a resource. */
+  /** Removes and returns the group version at the start of a resource path. */
   private static Optional<GroupVersion> version(List<String> parts) {
     var version = switch (parts.getFirst()) {
       case "api" -> parts.size() < 3 ? null : new GroupVersion("", parts.get(1));

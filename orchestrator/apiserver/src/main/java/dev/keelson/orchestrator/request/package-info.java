@@ -1,10 +1,11 @@
 /**
  * Parses the path and headers of a request.
  *
- * <p>Enter at {@link dev.keelson.orchestrator.request.RequestInfo} and {@link
- * dev.keelson.orchestrator.request.Acceptance}. No state.
+ * <p>Start at {@link dev.keelson.orchestrator.request.RequestInfo} and
+ * {@link dev.keelson.orchestrator.request.Acceptance}. It runs on the request's thread, and keeps only a cache of
+ * parsed Accept headers.
  *
- * <p>Must not know: who asks, what is stored, how a response is written.
+ * <p>Must not know: the user, what is stored, how a response is written.
  */
 @NullMarked
 package dev.keelson.orchestrator.request;

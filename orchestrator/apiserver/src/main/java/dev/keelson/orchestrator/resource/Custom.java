@@ -12,8 +12,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Additional properties of a custom resource from its definition. Two are only equal if they were read from the
- * definition at the same time.
+ * The properties that one version of a custom resource takes from its CRD. Equality is identity, so each reading of the
+ * CRD gives a different value. Thread-safe.
  */
 public final class Custom {
   private final CustomResourceDefinitionVersion version;
@@ -23,16 +23,15 @@ public final class Custom {
   private final boolean ending;
   private final Map<String, Resource> versions;
 
-  /** Kinds in use need it for each object. */
+  /** The parsed schema. It is cached, because every object of a kind in use needs it. */
   private final Remade<JsonNode> form;
 
   /**
-   * One version of a definition.
+   * Describes one version of a CRD.
    *
-   * @param version as in {@code spec.versions}
-   * @param conversion between this version and the others
-   * @param ending whether the definition is being deleted: then objects can be deleted, but not created
-   * @param versions all of the definition by their apiVersion; may be filled later, before the first use
+   * @param version the entry of {@code spec.versions}
+   * @param ending whether the CRD is being deleted, so that objects can be deleted but not created
+   * @param versions all versions of the CRD by apiVersion; may be filled later, before the first use
    */
   public Custom(CustomResourceDefinitionVersion version, CustomResourceConversion conversion, String listKind,
       boolean ending, Map<String, Resource> versions) {
@@ -59,17 +58,16 @@ public final class Custom {
     return ending;
   }
 
-  /** Any version of the same definition, served or not. */
+  /** Looks up another version of the same CRD, served or not. */
   public Optional<Resource> version(String apiVersion) {
     return Optional.ofNullable(versions.get(apiVersion));
   }
 
-  /** How objects get from one version to another. */
   public CustomResourceConversion conversion() {
     return conversion;
   }
 
-  /** Whether versions differ in more than their name, so that a server of the definition's author has to be asked. */
+  /** Whether a webhook converts objects between versions. */
   public boolean isConvertedElsewhere() {
     return conversion.strategy().equals("Webhook");
   }
@@ -78,12 +76,12 @@ public final class Custom {
     return listKind;
   }
 
-  /** The structural schema, as objects are held against it: without descriptions. */
+  /** Returns the structural schema for validation, without descriptions. */
   public JSONSchemaProps schema() {
     return JSONSchemaProps.of(form.get());
   }
 
-  /** The structural schema as its author wrote it, for people. */
+  /** Returns the complete schema, for the OpenAPI documents. */
   public PackedJson published() {
     return schema;
   }
@@ -92,7 +90,7 @@ public final class Custom {
     return version.additionalPrinterColumns();
   }
 
-  /** Where the numbers of the scale subresource are; missing without one. */
+  /** Returns the JSON paths of the scale subresource; absent if the version has none. */
   public CustomResourceSubresourceScale scale() {
     return version.subresources().scale();
   }

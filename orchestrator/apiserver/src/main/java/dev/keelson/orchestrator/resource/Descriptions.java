@@ -7,7 +7,7 @@ import java.util.List;
 final class Descriptions {
   private Descriptions() {}
 
-  /** Changes the schema, and returns it. Defaults may have members of this name, which stay. */
+  /** Modifies and returns the schema. A member named "description" in a default value stays. */
   static JSONSchemaProps removed(JSONSchemaProps schema) {
     if (schema.isPresent()) {
       schema.removeDescription().properties().values().forEach(Descriptions::removed);

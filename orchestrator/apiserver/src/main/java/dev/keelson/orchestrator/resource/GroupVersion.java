@@ -14,12 +14,12 @@ public record GroupVersion(String group, String version) {
         : new GroupVersion(text.substring(0, slash), text.substring(slash + 1));
   }
 
-  /** Below the server's root: {@code api/v1}, {@code apis/apps/v1}. */
+  /** Returns the URL path without a leading slash: {@code api/v1}, {@code apis/apps/v1}. */
   public String path() {
     return (group.isEmpty() ? "api/" : "apis/") + this;
   }
 
-  /** As {@code apiVersion} has it. */
+  /** Returns the value for {@code apiVersion}. */
   @Override
   public String toString() {
     return group.isEmpty() ? version : group + "/" + version;

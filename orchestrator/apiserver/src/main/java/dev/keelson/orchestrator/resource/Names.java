@@ -2,11 +2,7 @@ package dev.keelson.orchestrator.resource;
 
 import java.util.List;
 
-/**
- * The names of a resource.
- *
- * @param kind as {@code kind} in objects has it
- */
+/** The names of a resource. */
 public record Names(
     String plural, String singular, String kind, List<String> shortNames, List<String> categories) {
   public Names {

@@ -12,8 +12,8 @@ import java.util.zip.DeflaterOutputStream;
 import java.util.zip.InflaterInputStream;
 
 /**
- * Large, rarely used JSON in compressed form, such as the schema of a definition. It takes a fiftieth of the memory of
- * a tree. Immutable.
+ * Large, rarely used JSON in compressed form, such as the schema of a CRD. It takes a fiftieth of the memory of a tree.
+ * Immutable.
  */
 public final class PackedJson {
   private static final ObjectMapper JSON = new ObjectMapper();
@@ -36,7 +36,7 @@ public final class PackedJson {
     }
   }
 
-  /** Another tree each time. */
+  /** Parses a new tree on each call. */
   public JsonNode read() {
     try (var in = new InflaterInputStream(new ByteArrayInputStream(packed))) {
       return JSON.readTree(in);
@@ -45,7 +45,7 @@ public final class PackedJson {
     }
   }
 
-  /** Of the text, in hexadecimal: another one when anything in it is another. */
+  /** Returns the SHA-256 of the JSON text, in hexadecimal. */
   public String digest() {
     return digest;
   }

@@ -1,8 +1,4 @@
 package dev.keelson.orchestrator.resource;
 
-/**
- * Where the objects of a resource are stored.
- *
- * @param path under the registry's root in the store; empty when they are not stored
- */
+/** Where a resource's objects are stored: {@code path} is below {@code /registry/}, or empty if they are not. */
 public record Place(boolean namespaced, String path) {}

@@ -23,11 +23,11 @@ public final class Registry {
 
   private final SequencedMap<String, Resource> byPlace = new LinkedHashMap<>();
 
-  /** Admission asks for them with each write, once for every webhook. */
+  /** Precomputed, because admission looks them up on each write, once per webhook. */
   private final Map<String, List<Resource>> servedByPlace;
   private final Map<String, Map<String, Resource>> storedByGroup = new HashMap<>();
 
-  /** Built on first use, because a chart may replace the registry once for each of its definitions. */
+  /** Built on first use, because a chart may replace the registry once for each of its CRDs. */
   private @Nullable Registry listed;
 
   private Registry(List<Resource> builtIn, RuntimeConfig config, List<Resource> custom) {
@@ -61,21 +61,21 @@ public final class Registry {
     byVersion.computeIfAbsent(resource.version(), _ -> new LinkedHashMap<>()).putIfAbsent(resource.plural(), resource);
   }
 
-  /** Those that an operator has chosen; what is not served is stored all the same. */
+  /** Returns the built-in resources. One that {@code config} disables is not served, but still stored. */
   public static Registry builtIn(Schema schema, RuntimeConfig config) {
     return new Registry(new ResourceTable(schema, config.release()).read(), config, List.of());
   }
 
   /**
-   * The built-in resources, and these instead of the custom ones that there were.
+   * Returns a registry with the same built-in resources and these custom ones.
    *
-   * @param custom in the order in which groups and versions are preferred, those among them that are not served
+   * @param custom all versions, including those that are not served, in order of preference
    */
   public Registry withCustom(List<Resource> custom) {
     return new Registry(builtIn, config, custom);
   }
 
-  /** What discovery shows to most clients. It may lack the versions that Kubernetes has removed. */
+  /** Returns the resources that discovery shows to most clients, possibly without versions that Kubernetes removed. */
   public synchronized Registry listed() {
     if (listed == null) {
       var current = builtIn.stream().filter(resource -> !resource.has(Trait.ALIAS)).toList();
@@ -111,7 +111,7 @@ public final class Registry {
     return byVersion.sequencedKeySet().stream().filter(version -> version.group().equals(group)).toList();
   }
 
-  /** In the order of preference, without the core group. */
+  /** Returns the groups in order of preference, without the core group. */
   public List<String> groups() {
     return byVersion.sequencedKeySet().stream().map(GroupVersion::group).filter(group -> !group.isEmpty()).distinct()
         .toList();
@@ -129,12 +129,12 @@ public final class Registry {
     return byVersion.values().stream().flatMap(resources -> resources.values().stream());
   }
 
-  /** All versions that are served of the objects at a place in the store, in the order of preference. */
+  /** Returns all served versions of the objects at a path in the store, in order of preference. */
   public List<Resource> servedAt(String path) {
     return servedByPlace.getOrDefault(path, List.of());
   }
 
-  /** The row in whose version objects are kept: the first of those that share a place. */
+  /** Returns the storage version of a resource. */
   public Resource stored(Resource resource) {
     return byPlace.getOrDefault(resource.place().path(), resource);
   }
@@ -143,7 +143,7 @@ public final class Registry {
     return Optional.ofNullable(storedByGroup.getOrDefault(group, Map.of()).get(plural));
   }
 
-  /** One row for each place in the store. */
+  /** Returns the storage version of every stored resource. */
   public Collection<Resource> stored() {
     return byPlace.values();
   }

@@ -4,14 +4,14 @@ import java.lang.ref.SoftReference;
 import java.util.function.Supplier;
 
 /**
- * A large value that few need: it is made when it is asked for, kept as long as there is memory for it, and made again
- * afterwards. Any thread; a race makes it twice, nothing else.
+ * Computes a large, rarely needed value on demand, and caches it in a soft reference. Thread-safe: a race only computes
+ * it twice.
  */
 public final class Remade<T> implements Supplier<T> {
   private final Supplier<T> maker;
   private volatile SoftReference<T> kept = new SoftReference<>(null);
 
-  /** @param maker gives an equal value each time */
+  /** {@code maker} must return an equal value each time. */
   public Remade(Supplier<T> maker) {
     this.maker = maker;
   }

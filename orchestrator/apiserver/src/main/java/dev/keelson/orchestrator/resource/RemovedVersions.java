@@ -4,14 +4,10 @@ package dev.keelson.orchestrator.resource;
 public final class RemovedVersions {
   private RemovedVersions() {}
 
-  /** The minor versions of Kubernetes from which on a kind was deprecated, and no longer served. */
+  /** The minor versions of Kubernetes that deprecated and removed a kind. */
   private record Lifecycle(int deprecated, int removed) {}
 
-  /**
-   * The warning for a resource with {@link Trait#ALIAS}.
-   *
-   * @param current what replaces it
-   */
+  /** Returns the warning for a resource with {@link Trait#ALIAS}, which {@code current} replaces. */
   public static String warning(Resource removed, Resource current) {
     var lifecycle = lifecycle(removed);
     return "%s %s is deprecated in v1.%s+, unavailable in v1.%s+; use %s %s".formatted(removed.version(),

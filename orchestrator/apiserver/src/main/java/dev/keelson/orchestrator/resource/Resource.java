@@ -10,7 +10,7 @@ import java.util.function.Supplier;
  * One version of a resource.
  *
  * @param subresources in the order of discovery
- * @param form what objects look like
+ * @param form supplies the schema of its objects
  * @param custom empty for built-in resources
  */
 public record Resource(
@@ -28,7 +28,7 @@ public record Resource(
     traits = Set.copyOf(traits);
   }
 
-  /** What objects look like: each of their fields. */
+  /** Returns the schema of its objects. */
   public StructShape shape() {
     return form.get();
   }
@@ -71,12 +71,12 @@ public record Resource(
     return !place.path().isEmpty();
   }
 
-  /** {@code deployments.apps}. */
+  /** Returns the plural and the group, such as {@code deployments.apps}. */
   public String qualified() {
     return group().isEmpty() ? plural() : plural() + "." + group();
   }
 
-  /** Every request looks resources up in maps, and the other components are large. */
+  /** Hashes only the version and name: every request looks resources up in maps, and the rest is large. */
   @Override
   public int hashCode() {
     return 31 * version.hashCode() + plural().hashCode();

@@ -23,7 +23,7 @@ final class ResourceTable {
   private final Schema schema;
   private final Release release;
 
-  /** Shapes of built-in kinds are there anyway. */
+  /** Supplies a built-in kind's shape, which is always in memory. */
   private record Known(StructShape get) implements Supplier<StructShape> {}
 
   ResourceTable(Schema schema, Release release) {

@@ -12,9 +12,10 @@ import java.util.stream.Stream;
  * Which built-in versions and resources are enabled (kube-apiserver's {@code --runtime-config}). A more specific
  * setting wins.
  *
- * @param choices by {@code api/all}, {@code api/beta}, {@code apps/v1}, {@code apps/v1/deployments}
+ * @param choices the settings, by keys such as {@code api/all}, {@code api/beta}, {@code apps/v1},
+ *     {@code apps/v1/deployments}
  * @param release {@code --emulated-version}
- * @param listsRemoved whether discovery shows the versions that Kubernetes has removed to all clients
+ * @param listsRemoved whether discovery shows the versions that Kubernetes has removed, to all clients
  */
 public record RuntimeConfig(Map<String, Boolean> choices, Release release, boolean listsRemoved) {
   /** Serves what Kubernetes serves by default, and its removed versions. */
@@ -29,7 +30,7 @@ public record RuntimeConfig(Map<String, Boolean> choices, Release release, boole
   /**
    * Reads {@code NAME=true} and {@code NAME=false}.
    *
-   * @throws IllegalArgumentException when one is neither
+   * @throws IllegalArgumentException if a setting has another form
    */
   public static RuntimeConfig of(Collection<String> texts) {
     var choices = new HashMap<String, Boolean>();

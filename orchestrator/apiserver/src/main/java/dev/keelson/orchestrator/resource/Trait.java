@@ -4,22 +4,22 @@ package dev.keelson.orchestrator.resource;
 public enum Trait {
   /** An older version of a resource whose current version has a row of its own. */
   ALIAS,
-  /** Answered with a warning that names its successor, but not going to be removed. */
+  /** Responses have a warning that names its successor, although it will not be removed. */
   DEPRECATED,
 
   /** metadata.generation counts changes of the spec. */
   GENERATION,
-  /** Deletion waits until the node has ended it. */
+  /** Deletion is graceful: it waits until the node has stopped the pod. */
   GRACEFUL,
   /** Only stored, in a version that Kubernetes does not serve yet. */
   HIDDEN,
-  /** Is forgotten an hour after it was written. */
+  /** Objects expire an hour after they are written. */
   HOUR,
   /** Served only if {@code --runtime-config} says so. */
   OPTIONAL,
-  /** Deletion without a policy leaves dependents alone. */
+  /** Deletion without a policy orphans the dependents. */
   ORPHAN,
-  /** Is created with the status that its creator gives it. */
+  /** A create keeps the status that the client sent. */
   REPORTED,
   /** An update must name the resourceVersion that it replaces. */
   STRICT,

@@ -1,7 +1,7 @@
 /**
  * The table of served resources: a row for each resource of each version.
  *
- * <p>Enter at {@link dev.keelson.orchestrator.resource.Registry}. Immutable after it was read.
+ * <p>Start at {@link dev.keelson.orchestrator.resource.Registry}. A registry is immutable, so all threads share it.
  *
  * <p>Must not know: HTTP, storage, what a kind means.
  */

@@ -17,7 +17,7 @@ import java.util.List;
 final class AccessReviewRules {
   private AccessReviewRules() {}
 
-  /** @throws dev.keelson.orchestrator.status.Refusal 422 */
+  /** Throws a refusal with status 422 if the review is invalid. */
   static void check(String kind, String namespace, SubjectAccessReview review, Release release) {
     var errors = new ArrayList<FieldError>();
     var value = SubjectAccessReviewField.of(FieldValue.of(review.json(), errors, release));
@@ -74,7 +74,7 @@ final class AccessReviewRules {
     }
   }
 
-  /** The request's namespace was added last. */
+  /** Orders the fields like Go's struct, for the error message: the request's namespace was added last. */
   private static ObjectNode inGoOrder(ObjectNode metadata) {
     return metadata.deepCopy().retain("name", "generateName", "namespace").setAll(metadata);
   }

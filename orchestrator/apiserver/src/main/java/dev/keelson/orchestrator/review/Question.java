@@ -36,7 +36,7 @@ final class Question {
         : Attributes.ofPath(user, path.verb(), path.path());
   }
 
-  /** Requirements of exactly one value; those that leave more open narrow nothing that is asked for here. */
+  /** Returns the fields that the selector fixes to exactly one value. Authorizers use no other requirement. */
   private static Map<String, String> selected(FieldSelectorAttributes fieldSelector) {
     var selected = new HashMap<>(Attributes.selected(fieldSelector.rawSelector()));
     for (var requirement : fieldSelector.requirements()) {
@@ -47,7 +47,7 @@ final class Question {
     return selected;
   }
 
-  /** Says which selectors cannot be used. Without them the question is broader, so the answer stays safe. */
+  /** Returns a message for each unusable selector. Ignoring one broadens the request, so the decision stays safe. */
   static List<String> ignoredSelectors(SubjectAccessReview review) {
     var resource = review.spec().resourceAttributes();
     var ignored = new ArrayList<String>();

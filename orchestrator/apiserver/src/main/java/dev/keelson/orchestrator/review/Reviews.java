@@ -23,7 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Answers reviews. Functions that change the given tree; any thread. */
+/** Evaluates token, access and rules reviews. Thread-safe. */
 public final class Reviews {
   private final Authorizer authorizer;
   private final TokenAuthenticator tokens;
@@ -36,11 +36,11 @@ public final class Reviews {
   }
 
   /**
-   * Answers what it is asked.
+   * Evaluates a review, and writes the result into its status.
    *
-   * @param kind of the review; the authentication and authorization groups have no two of one name
-   * @param namespace of the request; empty for cluster scope
-   * @throws dev.keelson.orchestrator.status.Refusal 400 or 422 when the question makes no sense
+   * @param kind the review's kind, which is unique across the authentication and authorization groups
+   * @param namespace the request's namespace; empty for cluster scope
+   * @throws dev.keelson.orchestrator.status.Refusal 400 or 422 if the review is invalid
    */
   public void answer(String kind, User asker, String namespace, ObjectNode review, Release release) {
     switch (kind) {

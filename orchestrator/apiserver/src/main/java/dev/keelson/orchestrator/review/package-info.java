@@ -1,8 +1,8 @@
 /**
- * Reviews: objects that are created to ask a question, and answered in their status, such as TokenReview and
- * SubjectAccessReview.
+ * Evaluates reviews, such as TokenReview and SubjectAccessReview, and returns the result in their status.
  *
- * <p>Enter at {@link dev.keelson.orchestrator.review.Reviews}. Nothing is stored. The request's thread owns everything.
+ * <p>Start at {@link dev.keelson.orchestrator.review.Reviews}. Nothing is stored. Everything runs on the request's
+ * thread.
  *
  * <p>Must not know: storage.
  */

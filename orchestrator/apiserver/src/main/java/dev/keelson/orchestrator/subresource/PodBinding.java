@@ -16,10 +16,10 @@ public final class PodBinding {
   private PodBinding() {}
 
   /**
-   * The pod, bound. It shares its unchanged parts with the argument.
+   * Returns the bound pod, which shares its unchanged parts with the argument.
    *
-   * @param now RFC 3339, for the condition
-   * @throws dev.keelson.orchestrator.status.Refusal 409 when the pod is bound or ends
+   * @param now the time for the condition, in RFC 3339
+   * @throws dev.keelson.orchestrator.status.Refusal 409 if the pod is already bound, terminating or gated
    */
   public static Pod applied(Pod pod, Binding binding, String now) {
     var name = pod.name();
@@ -55,7 +55,7 @@ public final class PodBinding {
     return assigned.setStatus(status);
   }
 
-  /** A pod of the same name that has come since is another one: the update will see that, and refuse. */
+  /** Copies the binding's UID and resourceVersion, so that the update rejects a pod that has changed since. */
   private static void named(Pod assigned, Binding binding) {
     if (!binding.uid().isEmpty()) {
       assigned.metadata().setUid(binding.uid());

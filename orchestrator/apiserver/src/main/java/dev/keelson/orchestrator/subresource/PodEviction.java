@@ -17,21 +17,21 @@ import java.util.Optional;
 
 /** Checks whether disruption budgets allow deleting a pod (registry/core/pod's EvictionREST). */
 public final class PodEviction {
-  /** With a number of seconds, clients retry silently, which only helps if nothing but time is needed. */
+  /** No Retry-After: clients would retry silently, which helps only if waiting is enough. */
   private static final int NOT_BY_ITSELF = 0;
 
-  /** For a controller to come to it. */
+  /** The time that the disruption controller needs to process a budget. */
   private static final int SOON_SECONDS = 10;
 
   private PodEviction() {}
 
-  /** Whether no budget has to be asked: the pod does no work. */
+  /** Whether the pod can be evicted regardless of budgets, because it is finished, pending or terminating. */
   public static boolean isFree(Pod pod) {
     return PodPhases.isEnded(pod) || pod.status().phase() == PodPhase.PENDING || pod.isDeleting();
   }
 
   /**
-   * The budget that protects a pod.
+   * Returns the budget that protects a pod.
    *
    * @throws Refusal 500 if there is more than one
    */
@@ -44,7 +44,7 @@ public final class PodEviction {
     return matching.stream().findFirst();
   }
 
-  /** Whether the budget lets a pod go that is not ready anyway (spec.unhealthyPodEvictionPolicy). */
+  /** Whether the pod is not ready and may be evicted for that reason (spec.unhealthyPodEvictionPolicy). */
   public static boolean letsUnhealthyGo(Pod pod, PodDisruptionBudget budget) {
     if (pod.status().isTrue("Ready")) {
       return false;
@@ -57,7 +57,7 @@ public final class PodEviction {
   }
 
   /**
-   * The budget with one disruption less to give.
+   * Returns a copy of the budget with this eviction deducted.
    *
    * @throws Refusal 429 when there is none left, or when the budget's controller has not seen its last change
    */

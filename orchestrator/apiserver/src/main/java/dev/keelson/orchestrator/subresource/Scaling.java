@@ -27,16 +27,16 @@ public final class Scaling {
 
   private Scaling() {}
 
-  /** Of a built-in kind. */
+  /** Returns the Scale of an object of a built-in kind. */
   public static Scale of(ApiObject object) {
     var set = ReplicaSet.of(object.json());
     return of(object, set.spec().replicas().orElse(0), set.status().replicas(), selector(object));
   }
 
   /**
-   * The numbers of a custom resource may exceed the view's int32, and must not be truncated.
+   * Builds a Scale. The counts of a custom resource may exceed the view's int32, and must not be truncated.
    *
-   * @param selector of the pods; may be empty
+   * @param selector the pods' selector; may be empty
    */
   public static Scale of(ApiObject object, long desired, long current, String selector) {
     var scale = Scale.empty().setKind(Scale.TYPE.kind()).setApiVersion(Scale.TYPE.apiVersion());
@@ -75,20 +75,16 @@ public final class Scaling {
   }
 
   /**
-   * The object with as many replicas as the scale wants, and the version that it names as seen.
+   * Returns a copy of the object with the Scale's replicas, and its resourceVersion and UID as preconditions.
    *
-   * @throws dev.keelson.orchestrator.status.Refusal 422 when the number is none
+   * @throws dev.keelson.orchestrator.status.Refusal 422 if the number is negative
    */
   public static ApiObject applied(ApiObject object, Scale scale) {
     return applied(object, scale,
         (scaled, replicas) -> ReplicaSet.of(scaled).editSpec().setReplicas((int) replicas));
   }
 
-  /**
-   * As the other, for an object that has its number elsewhere.
-   *
-   * @param setting writes the number where the object has it
-   */
+  /** Like {@link #applied(ApiObject, Scale)}, but {@code setting} writes the number to a custom field. */
   public static ApiObject applied(
       ApiObject object, Scale scale, ObjLongConsumer<ObjectNode> setting) {
     long replicas = scale.spec().json().path(ScaleSpec.REPLICAS_FIELD).asLong();

@@ -1,7 +1,7 @@
 /**
- * How subresources read and change their objects: scales, bindings, evictions, finalizers.
+ * The logic of the subresources scale, binding and eviction; each has one class.
  *
- * <p>Functions over views, without state; {@link dev.keelson.orchestrator.endpoint} serves them.
+ * <p>The classes are stateless, and run on the request's thread; {@link dev.keelson.orchestrator.endpoint} serves them.
  *
  * <p>Must not know: HTTP, storage.
  */

@@ -16,7 +16,7 @@ final class AutoscalerTargets {
 
   private AutoscalerTargets() {}
 
-  /** The object may also be of autoscaling/v1, which has only a target for the CPU. */
+  /** Also accepts an object of autoscaling/v1, which has only a target for the CPU. */
   static String of(HorizontalPodAutoscaler autoscaler) {
     var cpu = HorizontalPodAutoscalerSpec.of(autoscaler.spec().json()).targetCPUUtilizationPercentage();
     if (cpu.isPresent()) {

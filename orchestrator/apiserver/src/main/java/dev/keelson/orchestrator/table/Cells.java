@@ -41,7 +41,7 @@ final class Cells {
     }
   }
 
-  /** One field of every item of a list, with commas between. */
+  /** Joins one field of every item with commas. */
   static <T> String joined(List<T> list, Function<T, String> field) {
     return list.stream().map(field).collect(Collectors.joining(","));
   }
@@ -50,13 +50,13 @@ final class Cells {
     return text.isEmpty() ? NONE : text;
   }
 
-  /** {@code a=b,c=d}, by key. */
+  /** Formats labels as {@code a=b,c=d}, sorted. */
   static String labels(Map<String, String> labels) {
     return orNone(labels.entrySet().stream().map(label -> label.getKey() + "=" + label.getValue()).sorted()
         .collect(Collectors.joining(",")));
   }
 
-  /** The first few, and how many more there are. */
+  /** Joins the first {@code max} items, and appends the number of the others. */
   static String some(List<String> all, int max, String separator) {
     if (all.isEmpty()) {
       return NONE;

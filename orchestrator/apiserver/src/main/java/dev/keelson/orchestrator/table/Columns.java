@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 
 /** Builds a table whose cells read the view of a kind. Immutable. */
 record Columns<T extends ApiObject>(Function<JsonNode, T> view, List<Column<T>> all) {
-  /** Without any column. */
+  /** Starts an empty table. */
   static <T extends ApiObject> Columns<T> of(Function<JsonNode, T> view) {
     return new Columns<>(view, List.of());
   }
@@ -45,7 +45,7 @@ record Columns<T extends ApiObject>(Function<JsonNode, T> view, List<Column<T>> 
     return timed(name, (object, _) -> Cells.or(cell.apply(object), fallback));
   }
 
-  /** A text that depends on the current time. */
+  /** Adds a text column that depends on the current time. */
   Columns<T> timed(String name, BiFunction<T, Instant, String> cell) {
     return add(name, "string", cell.andThen(TextNode::valueOf));
   }
@@ -62,7 +62,7 @@ record Columns<T extends ApiObject>(Function<JsonNode, T> view, List<Column<T>> 
     return add(name, "boolean", (object, _) -> BooleanNode.valueOf(cell.test(object)));
   }
 
-  /** The names and the images of a workload's containers, for wide tables. */
+  /** Adds the names and images of a workload's containers, for wide tables. */
   Columns<T> containers(Function<T, PodTemplateSpec> template) {
     return text("Containers", object -> Cells.joined(template.apply(object).spec().containers(), Container::name))
         .wide()

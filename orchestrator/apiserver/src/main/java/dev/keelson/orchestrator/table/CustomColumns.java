@@ -9,7 +9,7 @@ import dev.keelson.orchestrator.types.apiextensions.v1.CustomResourceColumnDefin
 import java.time.Instant;
 import java.util.List;
 
-/** The columns from the definition of a custom resource. */
+/** Builds table columns from a CRD's additionalPrinterColumns. */
 final class CustomColumns {
   private CustomColumns() {}
 

@@ -7,7 +7,7 @@ import java.util.ArrayList;
 
 /** The columns of the kinds of dynamic resource allocation. */
 public final class DeviceColumns {
-  /** Of DeviceClasses and ResourceClaimTemplates. */
+  /** The table of DeviceClasses and ResourceClaimTemplates. */
   public static final Tables NAME_AND_AGE = Columns.named(ApiObject::of).age().table();
   public static final Tables RESOURCE_CLAIM = Columns.named(ResourceClaim::of)
       .text("State", DeviceColumns::state)

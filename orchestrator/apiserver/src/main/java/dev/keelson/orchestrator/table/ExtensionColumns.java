@@ -7,9 +7,9 @@ import dev.keelson.orchestrator.types.admissionregistration.v1.ValidatingAdmissi
 import dev.keelson.orchestrator.types.admissionregistration.v1.ValidatingWebhookConfiguration;
 import dev.keelson.orchestrator.types.apiregistration.v1.APIService;
 
-/** The columns of webhooks, policies, definitions and API services. */
+/** The columns of webhooks, admission policies and APIServices. */
 public final class ExtensionColumns {
-  /** Also of the mutating kind. */
+  /** The mutating kind uses this table too. */
   public static final Tables WEBHOOKS = Columns.named(ValidatingWebhookConfiguration::of)
       .number("Webhooks", configuration -> configuration.webhooks().size())
       .age().table();
@@ -22,7 +22,7 @@ public final class ExtensionColumns {
       .number("Mutations", policy -> policy.spec().mutations().size())
       .text("ParamKind", policy -> parameter(policy.spec().paramKind()))
       .age().table();
-  /** Also of the mutating kind. */
+  /** The mutating kind uses this table too. */
   public static final Tables ADMISSION_POLICY_BINDING = Columns.named(ValidatingAdmissionPolicyBinding::of)
       .text("PolicyName", binding -> binding.spec().policyName())
       .text("ParamRef", ExtensionColumns::reference)

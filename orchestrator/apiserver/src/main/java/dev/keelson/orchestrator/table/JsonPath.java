@@ -14,7 +14,7 @@ import java.util.stream.IntStream;
  * {@code [-2:]}, and filters such as {@code [?(@.type=="Ready")]}. Unsupported expressions find nothing.
  */
 final class JsonPath {
-  /** A path is a few steps; a longer one is no column. */
+  /** Real paths are short; a longer one is not parsed. */
   private static final int CHARACTERS_MAX = 1_000;
 
   /** Each {@code ..} multiplies the matches, and only the first is shown. */
@@ -36,7 +36,7 @@ final class JsonPath {
     /** The value and all objects and lists within it. */
     record Descendants() implements Step {}
 
-    /** The items whose field compares so with the value. Without an operator, those that have the field. */
+    /** A filter that compares each item's field with the value. Without an operator, the field must exist. */
     record Where(JsonPath field, String operator, String value) implements Step {}
   }
 
@@ -74,7 +74,7 @@ final class JsonPath {
     return Math.min(Math.max(at, 1), rest.length());
   }
 
-  /** Behind the bracket that ends the first one, quotes apart. */
+  /** Returns the index after the bracket that closes the first one, ignoring brackets in quotes. */
   private static int closing(String rest) {
     var quote = '\0';
     int depth = 1;
@@ -125,7 +125,7 @@ final class JsonPath {
     return quoted ? text.substring(1, text.length() - 1) : text;
   }
 
-  /** In the order of the object. */
+  /** Returns the matches in document order. */
   List<JsonNode> find(JsonNode object) {
     var found = List.of(object);
     for (var step : steps) {

@@ -17,7 +17,7 @@ import java.util.List;
 
 /** The columns of services and their addresses, endpoints, ingresses and network policies. */
 public final class NetworkColumns {
-  /** Of addresses, hosts and ports: as many as fit a line. */
+  /** The number of addresses, hosts or ports that a cell shows. */
   private static final int SHOWN_MAX = 3;
 
   public static final Tables SERVICE = Columns.named(Service::of)
@@ -57,7 +57,7 @@ public final class NetworkColumns {
 
   private NetworkColumns() {}
 
-  /** {@code services/default/web}. */
+  /** Formats the parent like {@code services/default/web}. */
   private static String parent(IPAddress address) {
     var parent = address.spec().parentRef();
     if (!parent.isPresent()) {

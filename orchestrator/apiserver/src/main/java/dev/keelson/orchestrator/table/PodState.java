@@ -9,7 +9,7 @@ import java.time.Instant;
 import java.util.HashSet;
 import java.util.Set;
 
-/** Computes the status, readiness and restarts of a pod for its row (kubernetes' printPod). */
+/** Computes the status, readiness and restarts of a pod for its row (Kubernetes' printPod). Immutable once built. */
 final class PodState {
   private final Pod pod;
   private final Set<String> sidecars = new HashSet<>();
@@ -54,7 +54,7 @@ final class PodState {
     }
   }
 
-  /** Whether a container of the beginning is still to end. */
+  /** Processes the init containers, and returns whether one of them is still pending. */
   private boolean initial() {
     var position = 0;
     for (var status : pod.status().initContainerStatuses()) {
@@ -135,7 +135,7 @@ final class PodState {
     lastRestart = later(lastRestart, status);
   }
 
-  /** Times are all written alike, so their texts have their order. */
+  /** All timestamps have the same format, so they can be compared as strings. */
   private static String later(String time, ContainerStatus status) {
     var finished = status.lastState().terminated().finishedAtText();
     return finished.compareTo(time) > 0 ? finished : time;

@@ -18,7 +18,7 @@ public final class StorageColumns {
   private static final Map<String, String> MODES =
       Map.of("ReadWriteOnce", "RWO", "ReadOnlyMany", "ROX", "ReadWriteMany", "RWX", "ReadWriteOncePod", "RWOP");
 
-  /** As {@code kubectl} lists them, whatever order they were written in. */
+  /** The order in which {@code kubectl} prints access modes. */
   private static final List<String> MODE_ORDER =
       List.of("ReadWriteOnce", "ReadOnlyMany", "ReadWriteMany", "ReadWriteOncePod");
 

@@ -11,7 +11,7 @@ import java.util.List;
 
 /** The table of one kind, {@code meta.k8s.io/v1 Table}, complete or row by row. Immutable. */
 public final class Tables {
-  /** Of kinds without a table of their own: their name and when they were created. */
+  /** The default table: name and creation time. */
   public static final Tables PLAIN = Columns.named(ApiObject::of)
       .date("Created At", (object, _) -> object.metadata().creationTimestampText()).table();
 
@@ -28,7 +28,7 @@ public final class Tables {
     this.columns = columns;
   }
 
-  /** Of a custom resource: its definition's {@code additionalPrinterColumns}; without any, name and age. */
+  /** Builds a table from a CRD's {@code additionalPrinterColumns}; without any, it has name and age. */
   public static Tables custom(List<CustomResourceColumnDefinition> printerColumns) {
     var columns = Columns.named(ApiObject::of);
     for (var column : printerColumns) {
@@ -37,14 +37,13 @@ public final class Tables {
     return (printerColumns.isEmpty() ? columns.date("Age", Cells::ageOf) : columns).table();
   }
 
-  /** What every answer of this table begins with. */
   public ArrayNode columnDefinitions() {
     var definitions = JsonNodeFactory.instance.arrayNode(columns.all().size());
     columns.all().forEach(column -> definitions.add(column.definition()));
     return definitions;
   }
 
-  /** {@code {cells, object}}. */
+  /** Returns one row, with the fields {@code cells} and {@code object}. */
   public ObjectNode row(JsonNode object, Include include, Instant now) {
     var row = JsonNodeFactory.instance.objectNode();
     columns.addCells(row.putArray("cells"), object, now);
@@ -56,7 +55,7 @@ public final class Tables {
     return row;
   }
 
-  /** The whole answer, for a list, a single object or a watch event; the list's metadata may be missing. */
+  /** Returns a complete Table for a list, a single object or a watch event. {@code metadata} may be missing. */
   public ObjectNode table(JsonNode metadata, Iterable<? extends JsonNode> objects, Include include, Instant now) {
     var table = JsonNodeFactory.instance.objectNode().put("kind", "Table").put("apiVersion", "meta.k8s.io/v1");
     table.set("metadata", metadata.isObject() ? metadata : JsonNodeFactory.instance.objectNode());

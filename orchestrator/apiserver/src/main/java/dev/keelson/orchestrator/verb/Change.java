@@ -10,12 +10,12 @@ import java.util.function.Supplier;
 @FunctionalInterface
 public interface Change {
   /**
-   * What shall be.
+   * The requested new version.
    *
-   * @param object with defaults, in the version in which it is stored
-   * @param accounted whether it has its managedFields already
-   * @param patched whether a patch has made it; another uid is then an invalid change, and not a failed precondition
-   * @param undecoded the object with the empty lists and maps that decoding drops; missing if there is no such form
+   * @param object the object with defaults, in the storage version
+   * @param accounted whether its managedFields are already up to date
+   * @param patched whether a patch produced it; a different UID is then an invalid change, not a failed precondition
+   * @param undecoded the object with the empty lists and maps that decoding drops; a missing node if unavailable
    */
   record Desired(ObjectNode object, boolean accounted, boolean patched, Supplier<JsonNode> undecoded) {
     public Desired(ObjectNode object, boolean accounted) {
@@ -24,10 +24,10 @@ public interface Change {
   }
 
   /**
-   * What becomes of the old object.
+   * Computes the new version.
    *
-   * @param old as it is stored; not to be changed
-   * @throws dev.keelson.orchestrator.status.Refusal when it cannot be applied
+   * @param old the stored version, if any; must not be modified
+   * @throws dev.keelson.orchestrator.status.Refusal if the change cannot be applied
    */
   Desired of(Optional<ObjectNode> old);
 }

@@ -5,22 +5,23 @@ import dev.keelson.orchestrator.allocate.Allocation;
 import dev.keelson.orchestrator.resource.Resource;
 import java.util.Optional;
 
-/** Allocates what an object needs exclusively before it is stored: addresses and ports of services. */
+/** Allocates the cluster IPs and node ports of a Service before it is stored. */
 public interface Claims {
-  /** Takes it, and writes it into the object. */
+  /** Allocates for a new object, and writes the result into it. */
   Allocation create(Resource resource, ObjectNode object, boolean dryRun);
 
-  /** Takes what the change needs more. */
+  /** Allocates what the new version needs beyond the old one. */
   Allocation update(Resource resource, ObjectNode object, ObjectNode old, boolean dryRun);
 
   /**
-   * A copy of the object with what it would get, or empty if that makes no difference to its errors.
-   * kube-apiserver allocates before it validates, so what cannot be allocated is refused first. Takes nothing.
+   * Returns a copy of the object with the values that it would be allocated, or empty if they cannot affect its
+   * validation errors. Allocates nothing. kube-apiserver allocates before it validates, so allocation errors come
+   * first.
    */
   default Optional<ObjectNode> preview(Resource resource, ObjectNode object, Optional<ObjectNode> old, boolean dryRun) {
     return Optional.empty();
   }
 
-  /** The object is gone. */
+  /** Releases the allocations of a deleted object. */
   void release(Resource resource, ObjectNode object);
 }

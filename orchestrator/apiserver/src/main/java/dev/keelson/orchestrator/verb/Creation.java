@@ -18,9 +18,9 @@ import dev.keelson.orchestrator.types.ApiObject;
 import java.util.ArrayList;
 import java.util.Optional;
 
-/** Executes a create. */
+/** Executes a create: admission, validation, allocation and the write to the store. Thread-safe. */
 public final class Creation {
-  /** Names are random; so many collisions in a row mean that the space is full (as kube-apiserver 1.32). */
+  /** The attempts with generateName, as in kube-apiserver 1.32. More collisions mean that the names are used up. */
   private static final int NAMES_TRIED_MAX = 8;
 
   private final Kinds kinds;
@@ -58,7 +58,7 @@ public final class Creation {
     }
   }
 
-  /** The time as objects record it. */
+  /** Returns the current time in the format of object timestamps. */
   String now() {
     return systemFields.now();
   }
@@ -99,7 +99,7 @@ public final class Creation {
     var review = write.review(Operation.CREATE, Optional.of(object), Optional.empty());
     admission.mutate(review);
     if (!reported) {
-      object.remove("status"); // nor do webhooks have a say in it
+      object.remove("status"); // webhooks may not set it either
     }
     kinds.prepareCreate(resource, object, write.user());
     if (resource.has(Trait.GENERATION)) {

@@ -5,7 +5,7 @@ import dev.keelson.orchestrator.types.apiextensions.v1.CustomResourceDefinition;
 import dev.keelson.orchestrator.types.apiextensions.v1.CustomResourceDefinitionCondition;
 import java.time.Instant;
 
-/** Keeps the definition of a custom resource until its objects are deleted. */
+/** Marks a CRD as terminating, with the finalizer that keeps it until its objects are deleted. */
 final class Definitions {
   private static final String CLEANUP = "customresourcecleanup.apiextensions.k8s.io";
 

@@ -17,7 +17,7 @@ import java.util.Optional;
  *
  * @param uid precondition; empty for any
  * @param resourceVersion precondition; empty for any
- * @param given those that the client has set, for admission
+ * @param given the options that the client has set, for admission
  */
 public record DeleteRequest(
     boolean dryRun,
@@ -26,7 +26,7 @@ public record DeleteRequest(
     Optional<String> uid,
     Optional<String> resourceVersion,
     ObjectNode given) {
-  /** What becomes of dependents. */
+  /** The propagation policy for dependents. */
   public enum Propagation {
     BACKGROUND,
     FOREGROUND,
@@ -36,7 +36,7 @@ public record DeleteRequest(
   /**
    * Parses the options.
    *
-   * @param body empty if there is none; then the query counts
+   * @param body the request body; if empty, the options are read from the query
    */
   public static DeleteRequest of(Optional<? extends JsonNode> body, Query query, Release release) {
     var errors = new ArrayList<FieldError>();
@@ -48,7 +48,7 @@ public record DeleteRequest(
     return options;
   }
 
-  /** The same, for an object as it was seen; what the client has seen himself counts for more. */
+  /** Adds a resourceVersion precondition, unless the client has set its own. */
   public DeleteRequest ifVersion(String seen) {
     return resourceVersion.isPresent() ? this
         : new DeleteRequest(dryRun, graceSeconds, propagation, uid, Optional.of(seen), given);
@@ -68,7 +68,7 @@ public record DeleteRequest(
         body.tree());
   }
 
-  /** An empty text matches no object. For 1.32 it matches any, as in earlier versions of Keelson. */
+  /** An empty string matches no object. For 1.32 it matches any, as in earlier versions of Keelson. */
   private static Optional<String> precondition(Optional<String> given, Release release) {
     return given.filter(text -> !text.isEmpty() || release.atLeast(Release.V1_33));
   }

@@ -34,11 +34,7 @@ public final class Deletion {
   private final Claims claims;
   private final InstantSource clock;
 
-  /**
-   * What a deletion has led to.
-   *
-   * @param gone whether the object is not stored any more
-   */
+  /** The result of a delete; {@code gone} is true if the object was removed, and false if it was only marked. */
   public record Outcome(ObjectNode object, boolean gone) {}
 
   public Deletion(Admission admission, Claims claims, InstantSource clock) {
@@ -73,7 +69,7 @@ public final class Deletion {
     admission.check(review);
   }
 
-  /** @return empty if another write came first */
+  /** Makes one attempt. Returns empty if another write came first. */
   private Optional<Outcome> once(Write write, ObjectRegistry objects, ObjectNode object, ObjectNode old) {
     if (isOver(object)) {
       var last = write.dryRun() ? Optional.of(old) : removed(write, objects, old);
@@ -97,7 +93,7 @@ public final class Deletion {
   }
 
   /**
-   * A full store takes deletes, but not the write that marks a pod. The pod is removed at once, and its node stops it
+   * A full store accepts deletes, but not the write that marks a pod. The pod is removed at once, and its node stops it
    * afterwards. That is unsafe for a pod that must have stopped before its replacement starts.
    */
   private static ObjectNode withoutGrace(Pod pod, Refusal full) {
@@ -169,7 +165,7 @@ public final class Deletion {
     }
   }
 
-  /** Whether nothing holds the object back any more. */
+  /** Whether the object is marked for deletion, and neither a finalizer nor a grace period remains. */
   static boolean isOver(ObjectNode object) {
     var metadata = ApiObject.of(object).metadata();
     return metadata.hasDeletionTimestamp() && metadata.finalizers().isEmpty()

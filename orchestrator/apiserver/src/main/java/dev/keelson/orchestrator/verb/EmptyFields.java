@@ -7,7 +7,7 @@ import dev.keelson.orchestrator.types.core.v1.Secret;
 import dev.keelson.orchestrator.verb.Change.Desired;
 import java.util.Optional;
 
-/** Decoding drops empty maps. This restores the few that Kubernetes' validation of updates tells from absent ones. */
+/** Restores the few empty maps that decoding drops but Kubernetes' update validation treats as present. */
 final class EmptyFields {
   private EmptyFields() {}
 

@@ -34,7 +34,7 @@ final class Grace {
     return seconds < 0 ? 1 : Math.min(seconds, SECONDS_MAX);
   }
 
-  /** A second deletion may only make the time shorter, and only if it says how short. */
+  /** A repeated delete can only shorten the grace period, and only with an explicit value. */
   static void shorten(ObjectMeta metadata, Optional<Long> asked) {
     long before = metadata.deletionGracePeriodSeconds().orElse(0);
     long seconds = asked.map(Grace::sensible).orElse(before);

@@ -10,12 +10,12 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** What the write steps need to know about kinds, for the stored version of their objects. */
+/** The kind-specific steps of a write: defaults, strategy, validation and warnings, for the storage version. */
 public interface Kinds {
-  /** Fills in what the client left out. */
+  /** Applies the defaults. */
   void defaults(Resource resource, ObjectNode object);
 
-  /** The same for the result of a server-side apply, in which the applier manages a null like any other value. */
+  /** Applies the defaults after a server-side apply, where the applier manages a null like any other value. */
   default void defaultsOfApplied(Resource resource, ObjectNode object) {
     defaults(resource, object);
   }
@@ -23,7 +23,7 @@ public interface Kinds {
   /** Sets the fields of a new object that the server decides: phases, finalizers, the user who created it. */
   void prepareCreate(Resource resource, ObjectNode object, User user);
 
-  /** Restores what an update cannot change silently. */
+  /** Restores the fields that an update cannot change, without an error. */
   void prepareUpdate(Resource resource, ObjectNode object, ObjectNode old);
 
   /** Sets the fields that the server decides in a write to a subresource, such as the times of conditions. */
@@ -32,22 +32,22 @@ public interface Kinds {
 
   List<FieldError> checkCreate(Resource resource, ObjectNode object);
 
-  /** The resource whose rules apply to a write: the stored one, unless the client's API group has its own. */
+  /** Returns the resource whose rules apply to a write: the stored one, unless the client's API group has its own. */
   default Resource validating(Resource requested, Resource resource) {
     return resource;
   }
 
-  /** The object in the client's version; a copy if that differs from the stored one. */
+  /** Returns the object in the client's version; a copy if that differs from the stored one. */
   default ObjectNode asRequested(Resource requested, Resource resource, ObjectNode object) {
     return object;
   }
 
-  /** The release whose answers the server gives. */
+  /** Returns the Kubernetes release that the server emulates. */
   default Release release() {
     return Release.LATEST;
   }
 
-  /** What may change, and how, depends on the subresource through which it is written; "" is the resource itself. */
+  /** Validates an update. The rules depend on the subresource; "" is the resource itself. */
   List<FieldError> checkUpdate(Resource resource, String subresource, ObjectNode object, ObjectNode old);
 
   /** Reports what is valid but probably a mistake. The old object is missing when the object is created. */

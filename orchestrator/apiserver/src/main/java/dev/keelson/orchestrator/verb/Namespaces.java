@@ -7,7 +7,7 @@ import dev.keelson.orchestrator.types.ApiObject;
 import dev.keelson.orchestrator.types.core.v1.Namespace;
 import dev.keelson.orchestrator.types.core.v1.NamespacePhase;
 
-/** Keeps a namespace until its content is deleted: its finalizers are in its spec. */
+/** The deletion rules of namespaces, which {@code spec.finalizers} keeps until their content is deleted. */
 final class Namespaces {
   private Namespaces() {}
 

@@ -7,14 +7,14 @@ import java.util.Optional;
 /** Updates the record of field managers (metadata.managedFields). */
 public interface Ownership {
   /**
-   * The client that writes.
+   * The field manager of a write.
    *
-   * @param apiVersion of its object
+   * @param apiVersion the version of the object that the client sent
    * @param subresource may be empty
    */
   record Owner(String name, String apiVersion, String subresource) {}
 
-  /** After an ordinary write: what has changed is the manager's now. Changes the object in place. */
+  /** Assigns the changed fields to the manager, for any write other than an apply. Modifies the object. */
   void update(Resource resource, Optional<ObjectNode> old, ObjectNode object, Owner owner);
 
   /**

@@ -11,7 +11,7 @@ import java.util.List;
 
 /** Restricts a write to the part of an object that it may change: the spec or the status. */
 final class Split {
-  /** What only the server sets. */
+  /** The metadata fields that only the server sets. */
   private static final List<String> SYSTEM = List.of("uid", "creationTimestamp", "generation");
   private static final String MANAGED_FIELDS = "managedFields";
 
@@ -25,7 +25,7 @@ final class Split {
     return !resource.isCustom() && (subresource.equals("status") || subresource.equals("binding"));
   }
 
-  /** A copy of all that the steps of a write may change. */
+  /** Copies those parts of the object that the steps of a write may modify. */
   static ObjectNode workingCopy(Resource resource, String subresource, ObjectNode object) {
     if (!sharesSpec(resource, subresource)) {
       return object.deepCopy();
@@ -37,7 +37,10 @@ final class Split {
     return copy;
   }
 
-  /** The other subresources have objects of their own, so that their changes touch only what they are for. */
+  /**
+   * Discards the changes that the subresource does not allow. Scale, binding and the like need nothing here: their
+   * requests have kinds of their own, which touch only the intended fields.
+   */
   static void apply(Resource resource, String subresource, ObjectNode object, ObjectNode old) {
     switch (subresource) {
       case "status" -> take(object, restore(resource, subresource, object, old), "status");
@@ -57,8 +60,8 @@ final class Split {
   }
 
   /**
-   * Takes back what webhooks have changed of the other parts: they may do what their client may. Copies only if there
-   * is something to take back.
+   * Reverts webhooks' changes to other parts, since a webhook may change only what its client may. Copies only if there
+   * is something to revert.
    */
   static void restoreOtherParts(Resource resource, String subresource, ObjectNode object, ObjectNode old) {
     boolean crossed = switch (subresource) {
@@ -84,7 +87,7 @@ final class Split {
     take(object.withObjectProperty(part), desired.path(part), field);
   }
 
-  /** Resets the object to the old one, except for the metadata that may be written. Returns what it was before. */
+  /** Resets the object to the old one, except for the metadata that may be written. Returns its prior content. */
   private static ObjectNode restore(Resource resource, String subresource, ObjectNode object, ObjectNode old) {
     var desired = object.objectNode();
     desired.setAll(object);
@@ -97,7 +100,7 @@ final class Split {
     return desired;
   }
 
-  /** Without a copy: {@code from} is the working copy itself, as it was before. */
+  /** Shares the value instead of copying it, because {@code from} is the former content of the working copy. */
   private static void takeMetadata(ObjectNode object, ObjectNode from, String field) {
     var value = from.path("metadata").get(field);
     if (value == null) {
@@ -120,12 +123,12 @@ final class Split {
     Metadata.keep(object, old, "resourceVersion");
   }
 
-  /** Whether anything but metadata is another; and but the status, where that is a part of its own. */
+  /** Whether anything differs, ignoring metadata, and status if the resource has that subresource. */
   static boolean isSpecChanged(Resource resource, ObjectNode object, ObjectNode old) {
     return !Trees.same(desired(resource, object), desired(resource, old));
   }
 
-  /** The same, but in a built-in kind another spelling, such as an empty list for null, is no change. */
+  /** Like {@link #isSpecChanged}, but in a built-in kind equivalent values, such as [] and null, are no change. */
   static boolean meansAnotherSpec(Resource resource, ObjectNode object, ObjectNode old) {
     return isSpecChanged(resource, object, old) && (resource.isCustom()
         || !TypedEquality.same(resource.shape(), desired(resource, object), desired(resource, old)));

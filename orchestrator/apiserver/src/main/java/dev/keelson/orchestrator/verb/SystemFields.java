@@ -11,7 +11,7 @@ import java.util.random.RandomGenerator;
 
 /** Sets the name, uid and creation time of a new object (apiserver's FillObjectMetaSystemFields). */
 public final class SystemFields {
-  /** No vowels and nothing that looks alike, so that no words come about (apimachinery's rand.String). */
+  /** The alphabet of apimachinery's rand.String: no vowels or look-alikes, so that suffixes form no words. */
   private static final String LETTERS = "bcdfghjklmnpqrstvwxz2456789";
 
   private static final int SUFFIX_LENGTH = 5;
@@ -45,7 +45,7 @@ public final class SystemFields {
     identify(object);
   }
 
-  /** What every object has: an identity and a creation time. */
+  /** Sets the UID and the creation timestamp. */
   public void identify(ObjectNode object) {
     ApiObject.of(object).editMetadata().setUid(Uuids.random(random)).setCreationTimestamp(clock.instant());
   }
@@ -54,7 +54,7 @@ public final class SystemFields {
     return Times.seconds(clock.instant());
   }
 
-  /** The base, and five letters; the base is cut so that the name may be a label's value. */
+  /** Appends five random characters, truncating the base so that the name is a valid label value. */
   private String name(String base) {
     var name = new StringBuilder(base.substring(0, Math.min(base.length(), NAME_LENGTH_MAX - SUFFIX_LENGTH)));
     for (int i = 0; i < SUFFIX_LENGTH; i++) {

@@ -54,8 +54,8 @@ final class Unchanged {
    * Changes of times alone do not count (apiserver's IgnoreManagedFieldsTimestampsTransformer). Otherwise a controller
    * that repeatedly applies {@code creationTimestamp: null} would trigger itself.
    *
-   * <p>Entries are sorted by time, and Kubernetes does store a time that moves its entry. Here, only an entry's first
-   * time is stored for that reason, so that two such controllers do not trigger each other.
+   * <p>Entries are sorted by time, and Kubernetes does write when a new time reorders them. Here a new order counts
+   * only if an entry gets its first time, so that two such controllers do not trigger each other.
    */
   private static boolean sameManagers(List<ManagedFieldsEntry> entries, List<ManagedFieldsEntry> olds) {
     var after = withoutTimes(entries);
@@ -72,7 +72,7 @@ final class Unchanged {
     return entries.stream().filter(ManagedFieldsEntry::hasTime).count();
   }
 
-  /** The members are shared, not copied: every update asks, and objects can be large. */
+  /** Copies shallowly, because this runs for every update and objects can be large. */
   private static ObjectNode withoutAccount(ObjectNode object) {
     var rest = Metadata.shallowCopy(object);
     ApiObject.of(rest).metadata().removeManagedFields();

@@ -20,12 +20,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Executes an update or any kind of patch. */
+/** Executes an update or any kind of patch, and retries it after conflicts. Thread-safe. */
 public final class Update {
-  /** Subresources for what an update of the object itself leaves as it is. */
+  /** The subresources that skip the kind's update strategy and leave the generation alone. */
   private static final Set<String> APART = Set.of("status", "finalize", "binding");
 
-  /** Of these, Kubernetes drops fields only after it has compared the specs. */
+  /** The resources whose specs Kubernetes compares, for the generation, before it drops disabled fields. */
   private static final Set<String> COMPARED_FIRST =
       Set.of("resourceslices.resource.k8s.io", "customresourcedefinitions.apiextensions.k8s.io");
   /** After that many conflicts, a patch fails (apiserver retries a patch five times). */
@@ -37,11 +37,7 @@ public final class Update {
   private final Claims claims;
   private final Creation creation;
 
-  /**
-   * What an update has led to.
-   *
-   * @param created whether there was no such object before
-   */
+  /** The result of an update; {@code created} is true if the object did not exist before. */
   public record Outcome(ObjectNode object, boolean created) {}
 
   public Update(Kinds kinds, Ownership ownership, Admission admission, Claims claims, Creation creation) {
@@ -52,11 +48,7 @@ public final class Update {
     this.creation = creation;
   }
 
-  /**
-   * Makes the change.
-   *
-   * @param upsert asked when there is no such object
-   */
+  /** Applies the change. If the object does not exist, {@code upsert} decides whether it is created. */
   public Outcome update(Write write, ObjectRegistry objects, Change change, Upsert upsert) {
     var quick = fromCache(write, objects, change);
     if (quick.isPresent()) {
@@ -80,8 +72,9 @@ public final class Update {
   }
 
   /**
-   * The first attempt saves the read, as in kube-apiserver: the compare-and-set shows that the cached version was the
-   * current one. A refusal, or an update without a change, has no such proof and needs the read after all.
+   * Tries the update on the cached version to save a read, as in kube-apiserver: the compare-and-set shows that the
+   * cached version was the current one. A refusal, or an update without a change, has no such proof and needs the read
+   * after all.
    *
    * @return empty if there is no cached version, or if it is outdated
    */
@@ -109,7 +102,7 @@ public final class Update {
     return isCurrent(write, objects, old) ? Optional.of(renewed(write, objects, old, old)) : Optional.empty();
   }
 
-  /** Quota and ports are reserved before the compare-and-set, so an outdated attempt could get the next refused. */
+  /** Whether the write reserves quota or ports. An attempt on an outdated version could then get its retry refused. */
   private static boolean reserves(Write write) {
     var resource = write.resource().qualified();
     var subresource = write.subject().subresource();
@@ -122,7 +115,7 @@ public final class Update {
         .equals(Optional.of(Metadata.resourceVersion(old)));
   }
 
-  /** An update that changes nothing still renews what is stored: so objects are brought to a new storage version. */
+  /** Rewrites a stale object even in a no-op update, which is how objects are migrated to a new storage version. */
   private static ObjectNode renewed(Write write, ObjectRegistry objects, ObjectNode done, ObjectNode old) {
     boolean written = !Metadata.resourceVersion(done).equals(Metadata.resourceVersion(old));
     return written || write.dryRun() || !objects.isStale(old) ? done : objects.replace(old, old).orElse(done);
@@ -151,7 +144,7 @@ public final class Update {
     }
   }
 
-  /** @return empty when another write came first */
+  /** Makes one attempt. Returns empty if another write came first. */
   private Optional<ObjectNode> once(Write write, ObjectRegistry objects, Change change, ObjectNode old) {
     var object = prepare(write, change, old);
     if (Unchanged.is(write.resource().shape(), object, old)) {
@@ -272,7 +265,7 @@ public final class Update {
     }
   }
 
-  /** Kubernetes cannot tell a stored empty list from null, so one in place of the other changes nothing. */
+  /** Kubernetes cannot distinguish a stored empty list from null, so replacing it by null is no change. */
   private static void keepEmptyLists(ObjectNode object, ObjectNode old) {
     for (var field : object.properties()) {
       if (field.getValue().isNull() && old.path(field.getKey()).isArray() && old.path(field.getKey()).isEmpty()) {

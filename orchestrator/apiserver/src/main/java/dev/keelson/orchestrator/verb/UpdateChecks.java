@@ -17,7 +17,7 @@ public final class UpdateChecks {
 
   private UpdateChecks() {}
 
-  /** The object must be the one that is stored, and the version the client has seen must be the last. */
+  /** Checks that the UID and the resourceVersion, if the client sent them, match the stored object. */
   static void identity(Write write, Change.Desired desired, ObjectNode old, Release release) {
     var object = desired.object();
     var resource = write.resource();
@@ -63,9 +63,9 @@ public final class UpdateChecks {
   }
 
   /**
-   * Puts back what the client has changed of the fields that only the server sets, so that validation reports it.
+   * Puts back the client's changes to server-set fields, so that validation reports them.
    *
-   * @return the errors for kinds and subresources whose validation does not
+   * @return the errors to report for kinds and subresources whose validation ignores these fields
    */
   static List<FieldError> exposeSystemFields(Write write, ObjectNode desired, ObjectNode object, ObjectNode old) {
     var subresource = write.subject().subresource();
@@ -92,7 +92,7 @@ public final class UpdateChecks {
     return errors;
   }
 
-  /** What is being deleted takes no new finalizers. */
+  /** Rejects new finalizers on an object that is being deleted. */
   static List<FieldError> finalizers(ObjectNode object, ObjectNode old) {
     if (!Metadata.isDeleting(old)) {
       return List.of();

@@ -7,13 +7,9 @@ public interface Upsert {
     throw write.notFound();
   };
 
-  /** For the server's own writes. */
+  /** The choice for the server's own writes, which need no permission. */
   Upsert ALWAYS = _ -> { };
 
-  /**
-   * Returns when it may.
-   *
-   * @throws dev.keelson.orchestrator.status.Refusal when it may not
-   */
+  /** Throws a refusal unless the write may create the object. */
   void require(Write write);
 }

@@ -8,7 +8,7 @@ public final class WritableMetadata {
   /** The fields that clients choose; the server sets the others. */
   public static final Set<String> ALL =
       Set.of("generateName", "labels", "annotations", "finalizers", "ownerReferences");
-  /** What apimachinery's ResetObjectMetaForStatus leaves to the client. */
+  /** The fields that apimachinery's ResetObjectMetaForStatus leaves to the client. */
   private static final Set<String> NAME_PREFIX = Set.of("generateName");
   private static final Set<String> ALL_BUT_OWNERS = Set.of("generateName", "labels", "annotations", "finalizers");
   private static final Set<String> ALL_BUT_LABELS =

@@ -18,11 +18,11 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * A requested write.
+ * The context of one write request.
  *
- * @param options of the request, as far as the client has set them
- * @param manager who owns what is written
- * @param warnings take texts for Warning headers
+ * @param options the options that the client has set
+ * @param manager the field manager
+ * @param warnings receives the texts for Warning headers
  */
 public record Write(
     Subject subject, User user, boolean dryRun, ObjectNode options, Ownership.Owner manager,
@@ -52,7 +52,7 @@ public record Write(
     }
   }
 
-  /** Events are served in two groups. */
+  /** Returns the group for error messages. For events, which two groups serve, it is the requested one. */
   String group() {
     return resource().has(Trait.HOUR) ? subject.requested().group() : resource().group();
   }

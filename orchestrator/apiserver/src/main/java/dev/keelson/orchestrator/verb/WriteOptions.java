@@ -12,8 +12,8 @@ import java.util.List;
 /**
  * The options of a write (metav1.CreateOptions, UpdateOptions, PatchOptions).
  *
- * @param manager who owns the fields that are written
- * @param given those that the client has set, for admission
+ * @param manager the field manager
+ * @param given the options that the client has set, for admission
  */
 public record WriteOptions(boolean dryRun, String manager, FieldValidation validation, ObjectNode given) {
   private static final int MANAGER_BYTES_MAX = 128;
@@ -28,7 +28,7 @@ public record WriteOptions(boolean dryRun, String manager, FieldValidation valid
   /**
    * Reads the options.
    *
-   * @param kind of the options: {@code CreateOptions}
+   * @param kind the kind of the options, such as {@code CreateOptions}
    * @param agent the User-Agent header; names the manager when the query does not
    */
   public static WriteOptions of(Query query, String kind, String agent, Release release) {
@@ -75,7 +75,7 @@ public record WriteOptions(boolean dryRun, String manager, FieldValidation valid
     };
   }
 
-  /** {@code kubectl/v1.32.5 (linux/amd64)} is managed by {@code kubectl}. */
+  /** Derives the manager from the user agent: {@code kubectl/v1.32.5 (linux/amd64)} gives {@code kubectl}. */
   private static String product(String agent) {
     int slash = agent.indexOf('/');
     var product = slash < 0 ? agent : agent.substring(0, slash);

@@ -1,9 +1,10 @@
 /**
  * The steps of create, update, patch and delete between the request and the store.
  *
- * <p>Enter at {@link dev.keelson.orchestrator.verb.Write}. Every step is a function over a tree; no state.
+ * <p>Start at {@link dev.keelson.orchestrator.verb.Creation}, {@link dev.keelson.orchestrator.verb.Update} or
+ * {@link dev.keelson.orchestrator.verb.Deletion}. They are stateless, and run on the request's thread.
  *
- * <p>Must not know: how bodies are encoded, how responses are written, which tool asks.
+ * <p>Must not know: how bodies are encoded, how responses are written, which client sent the request.
  */
 @NullMarked
 package dev.keelson.orchestrator.verb;

@@ -33,7 +33,7 @@ public final class AddressWarnings {
     }
   }
 
-  /** Of a Service or an Ingress. Kubernetes names the entry of the list, not its field. */
+  /** Checks the status of a Service or an Ingress. Kubernetes names the list entry, not its field. */
   public static void ofLoadBalancer(FieldValue object, Findings found) {
     ServiceField.of(object).status().loadBalancer().ingress()
         .forEach(entry -> address(entry.with(entry.ip().node()), found));

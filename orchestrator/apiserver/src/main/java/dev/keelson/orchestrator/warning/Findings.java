@@ -5,7 +5,7 @@ import dev.keelson.orchestrator.rules.check.Amounts;
 import dev.keelson.orchestrator.rules.check.FieldValue;
 import java.util.function.Consumer;
 
-/** Passes on the first warnings about one object. */
+/** Forwards the warnings about one object, up to a limit. One request's thread uses an instance. */
 public final class Findings {
   private static final int WARNINGS_MAX = 100;
   /** Ports and paths are compared in pairs, so only this many of them are looked at. */
@@ -33,7 +33,7 @@ public final class Findings {
     return count == WARNINGS_MAX;
   }
 
-  /** For memory and storage, where {@code 100m} is a common slip for {@code 100M}. */
+  /** Warns of a fractional amount of memory or storage, where {@code 100m} is a common typo for {@code 100M}. */
   public void fractionalBytes(FieldValue amount) {
     if (amount.present() && Amounts.of(amount).filter(bytes -> bytes.amount().stripTrailingZeros().scale() > 0)
         .isPresent()) {

@@ -38,7 +38,7 @@ final class PortWarnings {
     }
   }
 
-  /** Of two ports with the same number and protocol in the pod. */
+  /** Classifies the collision of two ports that have the same number and protocol. */
   private static Optional<String> collision(ContainerPortField one, ContainerPortField other) {
     boolean samePort = one.hostPort().number() == other.hostPort().number();
     if (samePort && one.hostIP().is(other.hostIP().text())) {

@@ -26,7 +26,7 @@ public final class VolumeWarnings {
       Volume.CEPHFS_FIELD, removed(28, 31),
       Volume.RBD_FIELD, removed(28, 31));
 
-  /** @param source what the file is projected from; empty in other volumes */
+  /** A file in a volume. {@code source} describes its source in a projected volume, and is otherwise empty. */
   private record VolumeFile(String path, String source) {
     static VolumeFile of(String path, String source) {
       int end = path.length();

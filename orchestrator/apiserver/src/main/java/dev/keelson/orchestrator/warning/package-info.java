@@ -1,9 +1,9 @@
 /**
  * Warnings about objects that are valid but probably not what their author meant, with kube-apiserver's messages.
  *
- * <p>Enter at {@link dev.keelson.orchestrator.warning.PodWarnings}, {@link
- * dev.keelson.orchestrator.warning.NetworkWarnings} or {@link dev.keelson.orchestrator.warning.AddressWarnings}. No
- * state.
+ * <p>Start at {@link dev.keelson.orchestrator.warning.PodWarnings},
+ * {@link dev.keelson.orchestrator.warning.NetworkWarnings} or {@link dev.keelson.orchestrator.warning.AddressWarnings}.
+ * They are stateless, and run on the request's thread.
  *
  * <p>Must not know: requests, storage, other objects.
  */

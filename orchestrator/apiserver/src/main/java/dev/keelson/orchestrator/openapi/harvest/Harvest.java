@@ -9,20 +9,16 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Writes one line for each type and field with a description: group/version, type, field, text, separated by tabs. The
- * field is empty for the type itself.
+ * A build step that extracts Kubernetes' API descriptions. It writes one line per type and field: group/version, type,
+ * field and text, separated by tabs. The field is empty for the type itself.
  */
 public final class Harvest {
-  /** Of 678 types a few are options and the like that the library leaves out; more means that it has changed. */
+  /** The library omits a few of the 678 types, such as options. Fewer than this means that its layout changed. */
   private static final int TYPES_MIN = 450;
 
   private Harvest() {}
 
-  /**
-   * Writes the file unless it is there.
-   *
-   * @param arguments the file
-   */
+  /** Writes the file that the first argument names, unless it exists. */
   public static void main(String[] arguments) throws IOException {
     var target = Path.of(arguments[0]);
     if (Files.exists(target)) {

@@ -32,7 +32,7 @@ record Model(String description, Map<String, String> fields) {
         .map(bytes -> parse(ClassFile.of().parse(bytes)));
   }
 
-  /** {@code V1Pod}; where two groups have a type of one name, {@code CoreV1Event}. */
+  /** Returns the possible class names: {@code V1Pod}, or {@code CoreV1Event} if two groups share the type name. */
   private static List<String> names(StructShape struct) {
     var slash = struct.groupVersion().indexOf('/');
     var folder = struct.groupVersion().substring(0, slash);
