@@ -20,21 +20,24 @@ import java.util.concurrent.Semaphore;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Reads the resource usage from the nodes' agents, many at the same time. Nodes that do not respond are left out. */
+/**
+ * Fetches and caches the resource usage of nodes from their agents. Nodes that do not respond are left out.
+ * Thread-safe; each fetch runs on a thread of its own.
+ */
 public final class NodeSummaries {
   private static final Logger LOG = LoggerFactory.getLogger(NodeSummaries.class);
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final Duration FRESH = Duration.ofSeconds(10);
 
-  /** Waiting for a node that does not respond takes seconds, so it is skipped for a while after that. */
+  /** After a fetch that fails more slowly than this, the node is skipped for a while. */
   private static final Duration SLOW = Duration.ofSeconds(1);
 
-  /** After a single timeout, the node is more likely busy than down. */
+  /** The first backoff is short: after a single timeout, the node is more likely busy than down. */
   private static final Duration FIRST_SILENCE = Duration.ofSeconds(2);
 
   private static final Duration SILENCE = Duration.ofSeconds(30);
 
-  /** For so long, the last metrics stand in for those of a node that times out. */
+  /** How long the last metrics are still served for a node that times out. */
   private static final Duration KEPT = Duration.ofMinutes(1);
 
   private static final int AT_ONCE_MAX = 32;
@@ -45,7 +48,7 @@ public final class NodeSummaries {
   private final Map<String, Instant> silentUntil = new ConcurrentHashMap<>();
   private final Semaphore places = new Semaphore(AT_ONCE_MAX);
 
-  /** How a node's summary is read. */
+  /** Fetches a node's summary. */
   @FunctionalInterface
   public interface Agents {
     /** Reads {@code /stats/summary} from a node's agent, with a short timeout. */
@@ -55,7 +58,7 @@ public final class NodeSummaries {
   /**
    * The resource usage that a node has reported.
    *
-   * @param pods what containers use, by namespace and name of their pod and their own name
+   * @param pods the usage of containers, by the pod's "namespace/name" and then by container name
    */
   record Sample(Instant read, String time, Usage node, Map<String, Map<String, Usage>> pods) {}
 
@@ -64,7 +67,7 @@ public final class NodeSummaries {
     this.clock = clock;
   }
 
-  /** By the nodes' names. */
+  /** Returns the samples by node name. */
   Map<String, Sample> of(Collection<String> nodes) {
     known.values().removeIf(summary -> !summary.read().plus(KEPT).isAfter(clock.instant()));
     silentUntil.values().removeIf(end -> !end.plus(KEPT).isAfter(clock.instant()));

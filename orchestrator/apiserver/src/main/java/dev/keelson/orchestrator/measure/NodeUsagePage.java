@@ -14,7 +14,7 @@ import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A node's CPU and memory usage in the last hour. Its agent keeps the samples, so servers hold and poll nothing. */
+/** Serves a node's CPU and memory usage of the last hour. Its agent keeps the samples, so servers poll nothing. */
 public final class NodeUsagePage {
   public static final String PATH = "/keelson/v1/node-usage";
   private static final Logger LOG = LoggerFactory.getLogger(NodeUsagePage.class);
@@ -26,7 +26,7 @@ public final class NodeUsagePage {
   private final NodeSummaries summaries;
   private final Access access;
 
-  /** How a node's history is read. */
+  /** Fetches a node's usage history. */
   @FunctionalInterface
   public interface Agents {
     /** Reads {@code /stats/history} from a node's agent, with a short timeout. */
@@ -44,7 +44,7 @@ public final class NodeUsagePage {
     call.replyBytes(200, "application/json", page.toString().getBytes(StandardCharsets.UTF_8));
   }
 
-  /** An agent without a history yields its current usage as the only sample; one that does not respond, none. */
+  /** If the agent has no history, its current usage is the only sample. If it does not respond, there is none. */
   ObjectNode read(User user, String node) {
     access.require(Attributes.ofResource(user, "list", ResourceMetrics.VERSION.group(), "nodes", "", ""));
     if (node.isEmpty() || node.contains("/")) {

@@ -28,14 +28,14 @@ import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** The API group metrics.k8s.io, for clusters without a metrics-server. */
+/** Serves the API group metrics.k8s.io, for clusters without a metrics-server. */
 public final class ResourceMetrics {
   public static final GroupVersion VERSION = new GroupVersion("metrics.k8s.io", "v1beta1");
 
-  /** As metrics-server registers itself. */
+  /** The priority with which metrics-server registers. */
   private static final Priority PRIORITY = new Priority(100, 100);
 
-  /** Over which time the agents measure. */
+  /** The interval over which the agents measure. */
   private static final String WINDOW = "15s";
 
   private final Lookup lookup;
@@ -57,7 +57,7 @@ public final class ResourceMetrics {
     return new AggregatedVersion(VERSION, PRIORITY, document.tree());
   }
 
-  /** Answers a call for a resource of this group. */
+  /** Handles a request for a resource of this group. */
   public void answer(ApiCall call) {
     var target = call.target();
     Function<ApiObject, String> node = switch (target.resource()) {
@@ -113,7 +113,7 @@ public final class ResourceMetrics {
     return Optional.of(metrics);
   }
 
-  /** Empty if there are no measurements, because a pod has just started or has ended. */
+  /** Returns empty if there are no measurements, because the pod has just started or has terminated. */
   private static Optional<PodMetrics> ofPod(ApiObject pod, @Nullable Sample sample) {
     if (sample == null) {
       return Optional.empty();

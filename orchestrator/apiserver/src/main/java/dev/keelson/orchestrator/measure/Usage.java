@@ -9,12 +9,11 @@ import dev.keelson.orchestrator.view.MapView;
 record Usage(long nanoCores, long bytes) {
   private static final int KIBIBYTE = 1_024;
 
-  /** Of a node or a container in a summary. */
   static Usage of(CPUStats cpu, MemoryStats memory) {
     return new Usage(cpu.usageNanoCores().orElse(0), memory.workingSetBytes().orElse(0));
   }
 
-  /** As metrics-server writes it. */
+  /** Writes the values in metrics-server's units. */
   void write(MapView<Quantity> usage) {
     usage.texts().put("cpu", nanoCores == 0 ? "0" : nanoCores + "n");
     usage.texts().put("memory", bytes / KIBIBYTE + "Ki");

@@ -8,13 +8,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** Makes the changes of objects in the store, and records them. Any thread. */
+/** Wraps each write of an object, to record it in the same transaction. Thread-safe. */
 public interface ChangeLog {
   /**
-   * A change of one object. Nobody may modify the trees.
+   * A change of one object. The trees must not be modified.
    *
-   * @param old with its resourceVersion; empty for a create
-   * @param object empty for a delete
+   * @param old the stored object, with its resourceVersion; empty for a create
+   * @param object the new object; empty for a delete
    * @param bytes the size of {@code object} in the store
    */
   record Change(Resource resource, Author author, Optional<ObjectNode> old, Optional<ObjectNode> object, int bytes) {}

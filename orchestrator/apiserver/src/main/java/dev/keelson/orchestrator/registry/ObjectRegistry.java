@@ -8,16 +8,12 @@ import java.util.Optional;
  * frozen parts of its argument.
  */
 public interface ObjectRegistry {
-  /**
-   * As of now: not older than this call.
-   *
-   * @param namespace empty for cluster scope
-   */
+  /** Reads an object with a linearizable read. {@code namespace} is empty for cluster scope. */
   Optional<ObjectNode> find(String namespace, String name);
 
   /**
-   * The version that is probably the current one, without a request to the store. It is immutable, and good only as
-   * the old version of a write, which fails if it is outdated.
+   * Returns the cached version, without a request to the store. It is immutable and may be outdated, so use it only as
+   * the old version of a write, which then fails.
    */
   default Optional<ObjectNode> cached(String namespace, String name) {
     return Optional.empty();
@@ -27,11 +23,11 @@ public interface ObjectRegistry {
    * Stores a new object.
    *
    * @return the object with its resourceVersion
-   * @throws dev.keelson.orchestrator.status.Refusal 409 when there is one of this name
+   * @throws dev.keelson.orchestrator.status.Refusal 409 if the name exists
    */
   ObjectNode create(ObjectNode object, Author author);
 
-  /** As the server itself. */
+  /** Writes with the server itself as the author. */
   default ObjectNode create(ObjectNode object) {
     return create(object, Author.SERVER);
   }
@@ -43,7 +39,7 @@ public interface ObjectRegistry {
    */
   Optional<ObjectNode> replace(ObjectNode object, ObjectNode old, Author author);
 
-  /** As the server itself. */
+  /** Writes with the server itself as the author. */
   default Optional<ObjectNode> replace(ObjectNode object, ObjectNode old) {
     return replace(object, old, Author.SERVER);
   }
@@ -51,21 +47,21 @@ public interface ObjectRegistry {
   /**
    * Removes the object, if the old version is still what is stored.
    *
-   * @return the object with the revision of its end as resourceVersion; empty when another version is stored
+   * @return the object with the revision of the deletion as resourceVersion; empty when another version is stored
    */
   Optional<ObjectNode> remove(ObjectNode old, Author author);
 
-  /** As the server itself. */
+  /** Writes with the server itself as the author. */
   default Optional<ObjectNode> remove(ObjectNode old) {
     return remove(old, Author.SERVER);
   }
 
-  /** What a write of the object would return, for dry runs. May change the object. */
+  /** Returns what a write of the object would return, for dry runs. May modify the object. */
   default ObjectNode preview(ObjectNode object) {
     return object;
   }
 
-  /** Whether it is stored in a form of before, so that writing it again without a change renews it. */
+  /** Whether it is stored in an outdated form, such as with an old key, so that even a no-op update must write it. */
   default boolean isStale(ObjectNode old) {
     return false;
   }

@@ -46,7 +46,7 @@ public final class ProtobufValues implements ValueTransformer {
       var object = codec.decode(stored.value(), Format.PROTOBUF, target).object();
       return stored.with(JsonText.compact(object, target.shape()), stored.isStale());
     } catch (Refusal unreadable) {
-      // Without the codec's message, which may quote the value.
+      // Omits the codec's message, which may quote the value.
       throw Refusals.internal("the protobuf value of " + stored.key() + " is not a " + target.kind() + " of "
           + target.apiVersion() + ": write it again with a current kube-apiserver, or delete it with keelson-etcdctl");
     }

@@ -9,9 +9,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Tells from a key of the store which resource it belongs to. Immutable. */
+/** Maps a key of the store to its resource. Immutable. */
 public final class ResourceKeys {
-  /** By path, which has one or two segments. */
+  /** The resources by their path in the store, which has one or two segments. */
   private final Map<String, Resource> builtIn = new TreeMap<>();
 
   public ResourceKeys() {
@@ -24,14 +24,14 @@ public final class ResourceKeys {
     return List.copyOf(builtIn.values());
   }
 
-  /** Empty for a custom resource, and for a key that is no object of the API. */
+  /** Returns the built-in resource of a key; empty for custom resources and for keys that are no API objects. */
   public Optional<Resource> builtIn(String key) {
     var path = path(key);
     return path.isEmpty() ? Optional.empty() : Optional.ofNullable(builtIn.get(path.getFirst()))
         .or(() -> Optional.ofNullable(builtIn.get(String.join("/", path))));
   }
 
-  /** Such as {@code deployments.apps}. Custom resources are stored under their group, which has a dot. */
+  /** Returns a name like {@code deployments.apps}. Keys of custom resources start with a group, which has a dot. */
   public Optional<String> qualified(String key) {
     return builtIn(key).map(Resource::qualified).or(() -> Optional.of(path(key))
         .filter(path -> path.size() == 2 && path.getFirst().contains("."))

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Stores objects as JSON under {@code /registry/RESOURCE/NAMESPACE/NAME}, like Kubernetes. The resourceVersion is the
- * revision of the key, so it is not part of the JSON.
+ * revision of the key, so it is not part of the JSON. Thread-safe.
  */
 public final class StoredObjects implements ObjectRegistry {
   static final String ROOT = "/registry/";
@@ -32,7 +32,7 @@ public final class StoredObjects implements ObjectRegistry {
   private final ObjectStore store;
   private final Resource resource;
   private final ChangeLog log;
-  /** Spares updates without a change a second read, as long as no stale object has been found. */
+  /** Whether a stale object was ever read. Until then, no-op updates skip a second read. */
   private volatile boolean hasStale;
 
   public StoredObjects(ObjectStore store, Resource resource, ChangeLog log) {
@@ -41,12 +41,11 @@ public final class StoredObjects implements ObjectRegistry {
     this.log = log;
   }
 
-  /** What all keys of a resource begin with; ends with a slash. */
+  /** Returns the key prefix of a resource, which ends with a slash. */
   public static String prefix(Resource resource) {
     return ROOT + resource.place().path() + "/";
   }
 
-  /** Where an object is. */
   public static String key(Resource resource, String namespace, String name) {
     return prefix(resource) + (resource.namespaced() ? namespace + "/" : "") + name;
   }
@@ -168,7 +167,7 @@ public final class StoredObjects implements ObjectRegistry {
     }
   }
 
-  /** Without its resourceVersion. */
+  /** Returns a shallow copy without the resourceVersion. */
   static ObjectNode bare(ObjectNode object) {
     var bare = Metadata.shallowCopy(object);
     ApiObject.of(bare).editMetadata().removeResourceVersion();

@@ -10,14 +10,14 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 
-/** Stores the running servers as keys with a lease, where kube-apiserver has them. */
+/** Registers the running API servers as leased keys, under the same prefix as kube-apiserver. Thread-safe. */
 public final class StoredPresence implements Presence {
   private static final String PREFIX = StoredObjects.ROOT + "masterleases/";
   private static final int SERVERS_MAX = 100;
 
   private final ObjectStore store;
 
-  /** A key that an earlier process has left may have a lease of another length. */
+  /** The addresses that this process wrote. A key left by an earlier process may have a lease with another TTL. */
   private final Set<String> written = ConcurrentHashMap.newKeySet();
 
   public StoredPresence(ObjectStore store) {
@@ -27,7 +27,7 @@ public final class StoredPresence implements Presence {
   @Override
   public void announce(String address, Duration life) {
     var key = PREFIX + address;
-    // A write costs every member three fsyncs: the new lease, the key, and the end of the old lease.
+    // A write costs every member three fsyncs: the new lease, the key, and the expiry of the old lease.
     if (written.contains(address) && store.renew(key)) {
       return;
     }

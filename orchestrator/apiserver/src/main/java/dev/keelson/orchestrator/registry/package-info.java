@@ -1,7 +1,8 @@
 /**
  * The objects of one resource in the store, as trees. Each write applies to a known version.
  *
- * <p>Enter at {@link dev.keelson.orchestrator.registry.ObjectRegistry}. The store owns the state.
+ * <p>Start at {@link dev.keelson.orchestrator.registry.ObjectRegistry}. It runs on the caller's thread; all state is in
+ * the store.
  *
  * <p>Must not know: HTTP, what a kind means.
  */

@@ -13,20 +13,20 @@ import java.util.stream.Stream;
  * the store and local services. Pods and nodes report their own addresses, so a forged one must not give access to
  * these.
  *
- * @param own where this server and its store listen: never passed on to
- * @param loopback whether users may reach what else listens on this machine alone
+ * @param own the listen addresses of this server and its store, which are always denied
+ * @param loopback whether users may reach other loopback addresses
  */
 public record AddressPolicy(List<InetSocketAddress> own, boolean loopback) {
   public AddressPolicy {
     own = List.copyOf(own);
   }
 
-  /** The same, with another address of this server's own. */
+  /** Returns a policy that also denies this address. */
   public AddressPolicy without(InetSocketAddress another) {
     return new AddressPolicy(Stream.concat(own.stream(), Stream.of(another)).toList(), loopback);
   }
 
-  /** Asked about the address that is connected to, after every look-up of names. */
+  /** Whether a connection is allowed. Call it with the resolved address that is dialled, after any DNS lookup. */
   boolean covers(Role role, InetAddress address, int port) {
     if (own.stream().anyMatch(listener -> isAt(listener, address, port))) {
       return false;
@@ -34,7 +34,7 @@ public record AddressPolicy(List<InetSocketAddress> own, boolean loopback) {
     return address.isLoopbackAddress() ? loopback || role == Role.AGENT : isGlobal(address);
   }
 
-  /** What Go calls a global unicast address: private ranges are among them. */
+  /** Whether this is a global unicast address in Go's sense, which includes private ranges. */
   private static boolean isGlobal(InetAddress address) {
     return !address.isAnyLocalAddress() && !address.isLinkLocalAddress() && !address.isMulticastAddress()
         && !address.getHostAddress().equals("255.255.255.255");

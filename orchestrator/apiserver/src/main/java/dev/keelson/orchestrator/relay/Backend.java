@@ -25,7 +25,7 @@ public record Backend(Role role, boolean secure, String host, int port, boolean 
     POD
   }
 
-  /** As in a URL. */
+  /** Returns {@code host:port}, as in a URL. */
   String authority() {
     return Sockets.authority(host, port);
   }

@@ -17,7 +17,10 @@ import java.time.Duration;
 import java.util.List;
 import javax.net.ssl.SSLException;
 
-/** A connection to a backend for one request and its response. Owned by one thread until the protocol is upgraded. */
+/**
+ * A connection to a backend for one request and its response. The request's thread owns it; after a protocol upgrade,
+ * one thread reads while another writes.
+ */
 public final class BackendConnection implements AutoCloseable {
   private final Backend backend;
   private final ClientConnection connection;

@@ -6,7 +6,7 @@ import java.time.Duration;
 /** Opens connections to backends. */
 public sealed interface Connector permits Dialer, ServerDialer {
   /**
-   * Connects.
+   * Connects with the default timeout.
    *
    * @throws dev.keelson.orchestrator.status.Refusal if the address is not allowed
    */

@@ -9,15 +9,15 @@ import java.util.Locale;
 import java.util.Set;
 
 /**
- * Keeps backends away from the console, whose origin their responses share. Its cookies are protected even if this
- * server has no console, because another one on the same host may have set them.
+ * Isolates proxied backends from the web console, whose origin their responses share. The console's cookies are
+ * protected even if this server has no console, because another server on the same host may have set them.
  */
 final class ConsoleIsolation {
-  /** Without allow-same-origin. Browsers enforce each policy, so the backend's own cannot relax it. */
+  /** Omits allow-same-origin. Browsers enforce every policy, so the backend's own policy cannot relax this one. */
   private static final Header SANDBOX = new Header("Content-Security-Policy",
       "sandbox allow-scripts allow-forms allow-popups allow-modals allow-downloads");
 
-  /** They act on the whole origin, not only on the backend's pages. */
+  /** Response headers that affect the whole origin, not only on the backend's pages. */
   private static final Set<String> ORIGIN_WIDE = Set.of("clear-site-data", "service-worker-allowed");
 
   private ConsoleIsolation() {}

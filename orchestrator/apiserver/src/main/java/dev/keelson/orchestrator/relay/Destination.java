@@ -1,12 +1,8 @@
 package dev.keelson.orchestrator.relay;
 
-/**
- * The request for a backend.
- *
- * @param target path and query as they go over the wire
- */
+/** Where a request is forwarded: a backend, and the encoded path and query. */
 public record Destination(Backend backend, String target) {
-  /** As Go's client names it in errors. */
+  /** Returns the URL as Go's client prints it in errors. */
   String url() {
     return (backend.secure() ? "https://" : "http://") + backend.authority() + target;
   }

@@ -11,7 +11,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.function.BooleanSupplier;
 
-/** Connects directly, and also through a tunnel if that fails or is slow. The first connection wins. Used once. */
+/**
+ * Connects directly, and also through a tunnel if that fails or is slow. The first connection wins. The caller's thread
+ * uses an instance once; each attempt runs on a thread of its own.
+ */
 final class DialRace {
   /** After a restart of this server, a tunnel may open while the direct attempt is still waiting. */
   private static final Duration TUNNEL_CHECK = Duration.ofMillis(250);
@@ -19,7 +22,7 @@ final class DialRace {
   private final CompletableFuture<Winner> winner = new CompletableFuture<>();
   private final List<Thread> threads = new ArrayList<>();
 
-  /** Ends by itself after a timeout, and early when its thread is interrupted. */
+  /** A connection attempt. It must time out by itself, and stop when its thread is interrupted. */
   @FunctionalInterface
   interface Attempt {
     Socket connect() throws IOException;

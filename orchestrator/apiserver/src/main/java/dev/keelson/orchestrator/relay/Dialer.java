@@ -35,7 +35,7 @@ import javax.net.ssl.TrustManager;
 /**
  * Connects to nodes, pods and services if {@link AddressPolicy} allows it. Only the nodes' agents get a client
  * certificate of this server. An agent's certificate is verified if its Node says that the cluster has signed it, and
- * always with {@code --kubelet-certificate-authority}. The same holds inside a node's tunnel.
+ * always with {@code --kubelet-certificate-authority}. The same holds inside a node's tunnel. Thread-safe.
  */
 public final class Dialer implements Connector {
   private static final Duration CONNECT_MAX = Duration.ofSeconds(30);
@@ -63,9 +63,11 @@ public final class Dialer implements Connector {
       Instant until) {}
 
   /**
+   * Creates a dialer.
+   *
    * @param identities creates the client certificate for agents; empty if the CA's key is not available
    * @param authorities the CAs of agents' certificates; empty unless the operator has set them
-   * @param clusterAuthorities the CAs of verifiable agents' certificates otherwise
+   * @param clusterAuthorities the CAs that verify agents if {@code authorities} is empty
    */
   public Dialer(Supplier<Optional<Identity>> identities, List<X509Certificate> authorities,
       Supplier<List<X509Certificate>> clusterAuthorities, AddressPolicy addressPolicy, NodeTunnels tunnels,

@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
  * Rewrites the links of a page that was fetched through a proxy, so that they lead through the proxy too
  * (apimachinery's proxy transport).
  *
- * @param prefix the path of the proxy; empty where a page is where it believes to be
+ * @param prefix the path of the proxy; empty if the page is served at its own path
  * @param authority host and port of the page's server
  */
 record LinkRewriter(String prefix, String authority) {
@@ -19,13 +19,13 @@ record LinkRewriter(String prefix, String authority) {
     return !prefix.isEmpty();
   }
 
-  /** All links of an HTML page. */
+  /** Rewrites all links of an HTML page. */
   String page(String html) {
     return ATTRIBUTE.matcher(html).replaceAll(found -> Matcher.quoteReplacement(found.group(1) + (found.group(2) == null
         ? link(found.group(4)) : found.group(2) + link(found.group(3)) + found.group(2))));
   }
 
-  /** Those to other servers, and those that begin where the page is, lead there anyway. */
+  /** Rewrites one link. Relative links and links to other servers work as they are. */
   String link(String link) {
     var absolute = ABSOLUTE.matcher(link);
     var path = absolute.matches() && absolute.group(1).equals(authority)

@@ -9,13 +9,13 @@ import java.util.function.Supplier;
 /**
  * The operator's settings for connections from this server to the nodes' agents.
  *
- * @param own shown to agents, asked for again from time to time; empty for one that the cluster's authority signs
- * @param authorities who sign the agents' certificates; empty where those are not checked
+ * @param own the client certificate for agents, reloaded periodically; if empty, the cluster's CA signs one
+ * @param authorities the CAs of the agents' certificates; empty unless the operator has set them
  * @param addressTypes which of a node's addresses to use, the preferred type first
  */
 public record NodeTrust(
     Optional<Supplier<Identity>> own, List<X509Certificate> authorities, List<String> addressTypes) {
-  /** As kubeadm configures kube-apiserver. */
+  /** The order with which kubeadm configures kube-apiserver. */
   public static final List<String> ADDRESS_TYPES = List.of("InternalIP", "ExternalIP", "Hostname");
 
   public static final NodeTrust USUAL = new NodeTrust(Optional.empty(), List.of(), ADDRESS_TYPES);

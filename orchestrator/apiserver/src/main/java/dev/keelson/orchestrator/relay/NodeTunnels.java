@@ -31,12 +31,12 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The tunnels that agents have opened to this server; see {@link TunnelProtocol}. Their requests end with the upgrade,
- * so an open tunnel holds no seat of a priority level. Any thread.
+ * so an open tunnel holds no seat of a priority level. Thread-safe.
  */
 public final class NodeTunnels {
   private static final Logger LOG = LoggerFactory.getLogger(NodeTunnels.class);
 
-  /** An agent may know this server by several URLs, and a dead connection is noticed late. */
+  /** The limit per node. An agent may know this server by several URLs, and dead connections are noticed late. */
   private static final int CONTROLS_MAX = 8;
 
   private final Predicate<String> registered;
@@ -47,12 +47,12 @@ public final class NodeTunnels {
   private final LongAdder dials = new LongAdder();
   private Consumer<String> listener = _ -> { };
 
-  /** @param registered whether a Node of that name exists */
+  /** {@code registered} tests whether a Node of that name exists. */
   public NodeTunnels(Predicate<String> registered) {
     this.registered = registered;
   }
 
-  /** Reports the nodes that have a tunnel, and then that of each new connection. The listener must not block. */
+  /** Calls the listener for each node with a tunnel, now and on each new connection. It must not block. */
   public synchronized void onOpen(Consumer<String> listener) {
     this.listener = listener;
     controls.keySet().forEach(listener);
@@ -119,7 +119,7 @@ public final class NodeTunnels {
     if (all.size() > CONTROLS_MAX) {
       all.remove().close();
     }
-    // These may have been requested on a connection that was already dead.
+    // Repeat the pending stream requests, which may have been sent on a dead connection.
     waiting.getOrDefault(node, new ArrayDeque<>()).forEach(_ -> control.requestStream());
     listener.accept(node);
   }

@@ -29,7 +29,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
-/** Forwards requests. Blocks until the response is complete. */
+/** Forwards requests to backends, and blocks the request's thread until the response is complete. Thread-safe. */
 public final class Relay {
   private static final int PIECE_BYTES = 32 << 10;
   private static final int ERROR_BYTES_MAX = 64 << 10;
@@ -58,9 +58,11 @@ public final class Relay {
   }
 
   /**
+   * Creates a relay that passes the caller's identity to backends.
+   *
    * @param sandboxed whether browsers must run a backend's pages in an origin of their own, not in the console's
-   * @param introduction headers with the caller's name for backends
-   * @param reserved names of such headers: from clients they are dropped
+   * @param identityHeaders returns the headers that identify the caller
+   * @param reserved matches the names of such headers, which are dropped if a client sends them
    */
   public Relay(
       Connector dialer, boolean sandboxed, Function<User, List<Header>> introduction, Predicate<String> reserved) {
@@ -89,7 +91,7 @@ public final class Relay {
     }
   }
 
-  /** A stream of bytes that the client reads, such as a log; refusals of the backend become a Status. */
+  /** Streams a backend's response, such as a log, to the client. An error response becomes a Status. */
   public void stream(ApiCall call, Destination destination) {
     try (var backend = dialer.open(destination.backend())) {
       var head = backend.send("GET", destination.target(), List.of(new Header("Connection", "close")), new byte[0]);
@@ -218,7 +220,7 @@ public final class Relay {
         to.flush();
       }
     } catch (IOException over) {
-      // One side has ended; the caller ends the other.
+      // One side has closed; the caller closes the other.
     }
   }
 
@@ -227,15 +229,15 @@ public final class Relay {
     return new LinkRewriter(prefix(call.http().target(), destination.target()), destination.backend().authority());
   }
 
-  /** The proxy prefix of a target. If nothing follows the prefix, {@code passedOn} has a slash that it lacks. */
+  /** Returns the proxy prefix of a target. If nothing follows the prefix, {@code passedOn} has an extra slash. */
   static String prefix(String target, String passedOn) {
     int length = target.length() - passedOn.length();
     return length <= 0 ? "" : target.substring(0, target.charAt(length) == '/' ? length : length + 1);
   }
 
   /**
-   * Relative links start at the last slash, so a request without it is redirected to the path with it, as in
-   * Kubernetes.
+   * Redirects a request for the bare proxy prefix to the path with a slash, as Kubernetes does, because relative links
+   * resolve against the last slash. Returns whether it did.
    */
   private static boolean isSentToItsRoot(ApiCall call, LinkRewriter links) {
     var target = call.http().target();
@@ -287,7 +289,7 @@ public final class Relay {
         call.begin(head.status(), type.isEmpty() ? usualType : type, responseHeaders(head, links)));
     stream.onDisconnect(backend::close);
     try {
-      // These announce the length of a body that they do not have (RFC 9112, 6.3).
+      // These responses have a Content-Length but no body (RFC 9112, 6.3).
       boolean bodiless = call.http().method().equals("HEAD") || head.status() == 204 || head.status() == 304;
       var body = bodiless ? InputStream.nullInputStream() : backend.body(head);
       var piece = new byte[PIECE_BYTES];
@@ -296,7 +298,7 @@ public final class Relay {
       }
       stream.end();
     } catch (IOException cut) {
-      stream.breakOff(); // A regular end would pass the part off as the whole.
+      stream.breakOff(); // A normal end would make the truncated body look complete.
     } catch (InterruptedException ending) {
       stream.breakOff();
       Thread.currentThread().interrupt();

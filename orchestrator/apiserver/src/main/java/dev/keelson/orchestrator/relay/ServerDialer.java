@@ -20,8 +20,8 @@ import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
 
 /**
- * Connects to an aggregated server. It shows the client certificate of the front proxy, and verifies that the server's
- * certificate is valid for its service's name.
+ * Connects to an aggregated server. It presents the client certificate of the front proxy, and verifies that the
+ * server's certificate is valid for its service's name.
  */
 public final class ServerDialer implements Connector {
   private static final Duration CONNECT_MAX = Duration.ofSeconds(5);
@@ -31,11 +31,11 @@ public final class ServerDialer implements Connector {
   private final Optional<String> name;
 
   /**
-   * With a client certificate.
+   * Creates a dialer for one aggregated server.
    *
    * @param own the client certificate
-   * @param authorities in PEM; empty for those of this machine
-   * @param name that the server's certificate must contain; empty to accept any certificate
+   * @param authorities the CA bundle in PEM; empty for the system's CAs
+   * @param name the name that the server's certificate must contain; empty to accept any certificate
    */
   public ServerDialer(AddressPolicy addressPolicy, Identity own, String authorities, Optional<String> name)
       throws IOException, GeneralSecurityException {

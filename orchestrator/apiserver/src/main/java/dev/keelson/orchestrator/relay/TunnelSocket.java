@@ -5,7 +5,10 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.Socket;
 
-/** A tunnel stream with those methods of a socket that Java's TLS calls. It has no read timeout and no half-close. */
+/**
+ * A tunnel stream with those methods of a socket that Java's TLS calls. It has no read timeout and no half-close. One
+ * thread may read while another writes; any thread may close it.
+ */
 final class TunnelSocket extends Socket {
   private final Tunnel tunnel;
   private final InputStream input;

@@ -19,9 +19,9 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 
 /**
- * Keeps a server that was partitioned or paused from granting access to the store by old roles and tokens. Like the
- * store's member, it relies on its caches only for a second after a leader has confirmed them. Does nothing without
- * requests, or with an external store. Any thread that may block.
+ * Keeps a server that was partitioned or paused from granting access with outdated roles and tokens. The caches are
+ * trusted for only a second after a linearizable read has confirmed that they are current. Does nothing without
+ * requests, or with an external store. Thread-safe; calls may block.
  */
 final class AccessCaches {
   private static final long AGE_MILLIS_MAX = 1_000;
@@ -31,11 +31,11 @@ final class AccessCaches {
   private final ObjectStore store;
   private final ResourceCatalog catalog;
   private final List<Follower> roles;
-  /** Of the objects that tokens depend on. Never awaited: they may be large, or impossible to decrypt. */
+  /** The caches of the objects that tokens depend on. Never awaited: they may be large, or impossible to decrypt. */
   private final List<WatchCache> tokens;
   private final InstantSource clock;
   private final AtomicBoolean renewing = new AtomicBoolean();
-  /** The store's revision when the last period without a confirmation ended. */
+  /** The store's revision at the first confirmation after a gap. The token caches must reach it to be trusted. */
   private final AtomicLong caughtUpTo = new AtomicLong();
   private volatile long confirmedMillis;
 
@@ -48,7 +48,7 @@ final class AccessCaches {
     this.clock = clock;
   }
 
-  /** Whether the request would wait for this process's member anyway. Others must work without a leader. */
+  /** Whether the request needs a leader of the embedded store anyway. Other requests must work without one. */
   boolean guards(ApiCall call) {
     if (store.isExternal()) {
       return false;
@@ -75,7 +75,7 @@ final class AccessCaches {
     return isYoungerThan(AGE_MILLIS_MAX) && tokens.stream().noneMatch(cache -> cache.isBehind(caughtUpTo.get()));
   }
 
-  /** Fails like a linearizable read. Renews the confirmation in time, so that a steady load never waits. */
+  /** Waits for current RBAC caches; fails like a linearizable read. Renews early, so that steady load never waits. */
   void awaitRoles() {
     if (!isYoungerThan(AGE_MILLIS_MAX)) {
       confirm();

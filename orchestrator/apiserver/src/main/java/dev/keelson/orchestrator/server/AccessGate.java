@@ -21,7 +21,7 @@ import dev.keelson.orchestrator.user.User;
 import dev.keelson.serving.http.HttpCall;
 import java.util.Optional;
 
-/** Authenticates and authorizes requests. */
+/** Authenticates and authorizes requests, on the request's thread. */
 final class AccessGate implements Gate {
   /** Bound while the objects that tokens depend on must be read from the store. */
   static final ScopedValue<Boolean> UNCACHED = ScopedValue.newInstance();
@@ -81,7 +81,7 @@ final class AccessGate implements Gate {
       return;
     }
     if (!user.isAuthenticated()) {
-      authorize(user, call.http(), call.info()); // so that strangers cause no requests to the store
+      authorize(user, call.http(), call.info()); // so that anonymous users cause no requests to the store
     }
     caches.awaitRoles();
     if (!wasCurrent && (impersonated || user.isIn(Names.SERVICE_ACCOUNTS) || user.isIn(Names.BOOTSTRAPPERS))) {

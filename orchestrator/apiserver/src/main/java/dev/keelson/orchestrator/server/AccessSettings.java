@@ -24,7 +24,7 @@ public record AccessSettings(
     modes = List.copyOf(modes);
   }
 
-  /** Without single sign-on. */
+  /** Creates settings without single sign-on, and with the default console. */
   public AccessSettings(String issuer, Optional<Path> tokenFile, boolean anonymous, List<String> modes,
       Optional<Path> policyFile, boolean bootstrapTokens, ProxyHeaders proxyHeaders) {
     this(issuer, tokenFile, anonymous, modes, policyFile, bootstrapTokens, proxyHeaders, SingleSignOn.NONE,

@@ -51,7 +51,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
-/** Creates and connects authentication and authorization. */
+/** Assembles authentication and authorization, on the thread that starts the server. */
 final class AccessWiring implements AutoCloseable {
   private final AccessSettings settings;
   private final LiveKeys keys;
@@ -109,7 +109,7 @@ final class AccessWiring implements AutoCloseable {
     return kinds;
   }
 
-  /** Set later, because writes need the authorizer. */
+  /** Sets the listener after construction, because it writes objects, which needs the authorizer. */
   void onSecretUsed(Consumer<Secret> listener) {
     secretUsed = listener;
   }
@@ -150,7 +150,7 @@ final class AccessWiring implements AutoCloseable {
     followers.add(Follower.of(catalog, group, plural, observer));
   }
 
-  /** Empty if the console is turned off. */
+  /** Creates the console's login; empty if the console is turned off. */
   Optional<ConsoleLogin> console(ObjectStore store, Lookup lookup, SecureRandom random) {
     return Optional.of(settings.console()).filter(ConsoleSettings::enabled).map(console -> new ConsoleLogin(
         console, store, authentication(), singleSignOn::codeFlow, new ConsoleUrls(lookup), clock, random));

@@ -34,11 +34,7 @@ final class ApiHandler implements HttpHandler {
   private final Auditor auditor;
   private final Suspension suspension;
 
-  /**
-   * Serves on threads.
-   *
-   * @param threads runs each task on a thread that may wait
-   */
+  /** {@code threads} must run each task on a thread that may block. */
   ApiHandler(
       Gate gate, Router router, Traffic traffic, FlowControl flows, Executor threads, InstantSource clock,
       Auditor auditor) {

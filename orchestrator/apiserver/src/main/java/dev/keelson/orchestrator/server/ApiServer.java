@@ -35,21 +35,21 @@ import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
-/** A running API server. */
+/** A running API server. Each request runs on a virtual thread of its own. Thread-safe. */
 public final class ApiServer implements AutoCloseable {
-  /** Watches are ended, then connections are closed. */
+  /** The time between ending watches and closing connections. */
   private static final Duration GRACE = Duration.ofSeconds(2);
 
-  /** For nodes to see that this server is no endpoint any more, and to rewrite their rules. */
+  /** The time that nodes need to see that this server is no longer an endpoint, and to rewrite their rules. */
   private static final Duration PROXY_DELAY = Duration.ofSeconds(2);
 
-  /** For requests in flight when the server retires: the default timeout of a webhook. */
+  /** How long {@link #retire} waits for requests in flight: the default timeout of a webhook. */
   private static final Duration REQUESTS_MAX = Duration.ofSeconds(10);
 
-  /** What kube-apiserver takes: an object of etcd's size twice over. */
+  /** kube-apiserver's limit: twice the size of the largest object in etcd. */
   static final int BODY_BYTES_MAX = 3 << 20;
 
-  /** Less than a third of the writes that {@link InFlight} allows; further requests wait in order. */
+  /** The limit on concurrent in-process requests: under a third of the default write limit. Others wait in order. */
   private static final int LOCAL_IN_FLIGHT_MAX = 64;
 
   private final Semaphore localPlaces = new Semaphore(LOCAL_IN_FLIGHT_MAX, true);
@@ -70,7 +70,7 @@ public final class ApiServer implements AutoCloseable {
   /**
    * Starts serving.
    *
-   * @param identities for the generated names, uids and addresses of objects; any thread may call it
+   * @param identities a thread-safe random source for generated names, UIDs and addresses
    * @throws IOException when the port cannot be opened
    */
   public static ApiServer open(ObjectStore store, ApiSettings settings, ClusterKeys keys, InstantSource clock,
@@ -102,13 +102,13 @@ public final class ApiServer implements AutoCloseable {
     return new ApiServer(server, handler, tls, wiring, parts);
   }
 
-  /** Clients that connect from now on see these keys, and servers that are connected to. */
+  /** Presents these certificates on new connections, from clients and to aggregated servers. */
   public void show(ClusterKeys keys) throws IOException {
     tls.replace(keys.serving().key(), keys.serving().chain(), keys.callerAuthorities());
     wiring.show(keys);
   }
 
-  /** The keys that authenticate and sign; a rotation sets new ones, before it calls {@link #show}. */
+  /** Returns the keys that authenticate and sign. A rotation sets new ones before it calls {@link #show}. */
   public LiveKeys keys() {
     return wiring.keys();
   }
@@ -118,17 +118,17 @@ public final class ApiServer implements AutoCloseable {
     return wiring.work();
   }
 
-  /** For routes of the program that runs this server. */
+  /** Returns the table to which the embedding program adds its own routes. */
   public ProgramRoutes routes() {
     return wiring.routes();
   }
 
-  /** For routes that check permissions themselves. */
+  /** Returns the authorization check, for routes that check permissions themselves. */
   public Access access() {
     return wiring.access();
   }
 
-  /** Checks no permissions. */
+  /** Returns direct access to the watch caches, without authorization. */
   public CatalogLookup caches() {
     return wiring.lookup();
   }
@@ -178,16 +178,17 @@ public final class ApiServer implements AutoCloseable {
     return new RestClient(transport(user));
   }
 
-  /** What such a client sends its requests with. */
+  /** Returns the in-process transport that {@link #client} uses. */
   public Transport transport(User user) {
     return wiring.metered(new LocalTransport(localPlaces, handler, user));
   }
 
   /**
    * Stops serving other processes without failing a request: fails {@code /readyz}, leaves the endpoints of the Service
-   * {@code kubernetes}, goes on for {@code delay}, and then drains the connections. Clients in this process still work.
+   * {@code kubernetes}, keeps serving for {@code delay}, and then drains the connections. Clients in this process still
+   * work.
    *
-   * @param delay empty for a moment if pods can turn to another server, and otherwise none
+   * @param delay if empty, two seconds when pods can switch to another server, and otherwise zero
    */
   public void retire(Optional<Duration> delay) throws InterruptedException {
     var departure = wiring.announcer().leave();

@@ -19,8 +19,8 @@ import java.util.function.Supplier;
  * @param serviceRange addresses of services, as a CIDR
  * @param nodePortRange ports of services on nodes, as FROM-TO
  * @param runtime which built-in resources are served
- * @param nodes how agents of nodes know this server, and it them
- * @param addressPolicy where users' calls may be passed on to; this server's own address need not be in it
+ * @param nodes how this server and the nodes' agents authenticate each other
+ * @param addressPolicy the addresses to which requests may be proxied; this server's own is denied anyway
  * @param reservesDnsAddress whether the Service kube-dns is created for the agents' DNS servers
  * @param flags what {@code /flagz} shows
  */

@@ -9,16 +9,16 @@ import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
 /**
- * Pages that describe the API, in two variants. Operators and charts break if they find versions that Kubernetes has
- * removed, but kubectl and the server's directory of manifests apply an old manifest only if they do.
+ * Selects between two variants of the discovery or OpenAPI pages, by client. Operators and charts break if they see API
+ * versions that Kubernetes has removed, but kubectl and the server's manifest directory need them to apply old
+ * manifests.
  *
- * @param listed for most clients
- * @param complete with all that is served
+ * @param listed the variant for most clients
+ * @param complete the variant with all served versions
  */
 record ByClient<T>(T listed, T complete) {
   private static final Pattern KUBECTL = Pattern.compile("kubectl(\\.exe)?/");
 
-  /** @param pages makes the pages of a registry */
   static <T> ByClient<T> of(Supplier<Registry> registry, Function<Supplier<Registry>, T> pages) {
     var complete = pages.apply(registry);
     return new ByClient<>(
@@ -29,7 +29,7 @@ record ByClient<T>(T listed, T complete) {
     return call.http() instanceof InProcessCall || isKubectl(call.http()) ? complete : listed;
   }
 
-  /** Its user agent is the name under which it was run, so kubectl 1.22 and later are also known by their header. */
+  /** Also checks the header of kubectl 1.22 and later, because a renamed binary has another user agent. */
   private static boolean isKubectl(HttpCall call) {
     return call.header("kubectl-command").isPresent()
         || KUBECTL.matcher(call.header("user-agent").orElse("")).lookingAt();

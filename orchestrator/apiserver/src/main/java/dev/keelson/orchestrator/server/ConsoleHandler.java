@@ -30,7 +30,7 @@ record ConsoleHandler(ConsoleFiles files, HttpHandler api, Executor threads) imp
     }
   }
 
-  /** No login needs a large body, and its sender is not authenticated. */
+  /** Rejects large bodies on console paths: no login needs one, and the sender is not authenticated. */
   @Override
   public void checkAccess(HttpCall call, Runnable admitted) {
     if (ConsoleFiles.isConsolePath(call.path())) {

@@ -13,7 +13,7 @@ import java.util.concurrent.TimeUnit;
  * Rejects requests that take too long (apiserver's WithTimeoutForNonLongRunningRequests). Their result is then unknown:
  * the write may have been stored. A response that has started may take longer, as long as its client reads.
  *
- * <p>The thread "deadlines" rings the alarms. It is not a worker, because each new timer wakes a worker, and every
+ * <p>The thread "deadlines" fires the timeouts. It is not a worker, because each new timer wakes a worker, and every
  * request sets one.
  */
 final class Deadlines implements AutoCloseable {
@@ -62,7 +62,7 @@ final class Deadlines implements AutoCloseable {
     }
   }
 
-  /** Rings once, and never after it was stopped: the thread may be the caller's, who goes on with something else. */
+  /** Times out one request. It never fires after {@link #stop}, because the thread may have moved on to other work. */
   private static final class Alarm {
     private final ApiCall call;
     private final Thread thread;
@@ -91,7 +91,7 @@ final class Deadlines implements AutoCloseable {
       }
     }
 
-    /** On the request's thread; whether it had rung, of which nothing is left then. */
+    /** Returns whether the timeout has fired, and if so clears the interrupt. Call it on the request's thread. */
     synchronized boolean stop() {
       stopped = true;
       if (rung) {

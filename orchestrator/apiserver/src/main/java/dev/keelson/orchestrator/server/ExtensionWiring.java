@@ -71,7 +71,7 @@ final class ExtensionWiring {
         policies, new ValidatingWebhooks(validating, caller));
   }
 
-  /** Completes when what was configured before the start is in force. */
+  /** Starts the watches. The result completes when all existing webhooks and policies are in effect. */
   CompletableFuture<Void> follow(ResourceCatalog catalog, Closer parts) {
     var synced = new ArrayList<CompletableFuture<Void>>();
     for (var each : List.of(

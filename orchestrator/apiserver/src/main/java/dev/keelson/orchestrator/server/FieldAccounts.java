@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** The {@link ManagedFields} for the schema of each resource. */
+/** Maintains managedFields with {@link ManagedFields}, ignoring the fields that a write cannot change. Thread-safe. */
 final class FieldAccounts implements Ownership {
   private static final FieldSet SPEC = FieldSet.names("spec");
   private static final FieldSet STATUS = FieldSet.names("status");

@@ -34,9 +34,9 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.ExecutionException;
 
-/** Holds a request until pacing and its priority level let it execute. The request waits on its own thread. */
+/** Blocks a request's thread until pacing and its priority level let it execute. Thread-safe. */
 final class FlowControl {
-  /** A request may wait for this part of its timeout, as in kube-apiserver. */
+  /** A request may wait for its timeout divided by this, as in kube-apiserver. */
   private static final int WAIT_SHARE = 4;
 
   /** The level of controllers and scheduler, whose clients are never paced. */
@@ -68,7 +68,7 @@ final class FlowControl {
     }
   }
 
-  /** The dispatcher knows a level for as long as requests can be classified into it. */
+  /** Watches schemas and levels. The dispatcher learns of a level before the classifier, and forgets it after. */
   private void follow(ResourceCatalog catalog, Closer parts) {
     var ofLevels = Observer.of(PriorityLevelConfiguration::of, level -> {
       dispatcher.put(level);
@@ -130,8 +130,8 @@ final class FlowControl {
   }
 
   /**
-   * People and scripts share the administrator's kubeconfig, and a joining machine is as anonymous as a scanner. Other
-   * users could evade pacing by posing as many.
+   * Distinguishes clients that share a user: administrators by user agent and address, and anonymous ones (a joining
+   * machine, a scanner) by address. Other users count as one client, or they could evade pacing by posing as many.
    */
   static int origin(User user, boolean exempt, String agent, InetAddress address) {
     if (exempt) {

@@ -5,7 +5,7 @@ import dev.keelson.orchestrator.request.RequestInfo;
 import dev.keelson.orchestrator.user.User;
 import dev.keelson.serving.http.HttpCall;
 
-/** Decides whether a request is accepted. */
+/** Authenticates and authorizes requests, on the request's thread. */
 public interface Gate {
   /**
    * Returns the user, after impersonation.
@@ -18,7 +18,7 @@ public interface Gate {
   boolean isCurrent();
 
   /**
-   * Holds a request that needs the store until {@link #authorize} can decide on it from recent roles.
+   * Blocks a request that needs the store until the RBAC caches are current enough for {@link #authorize}.
    *
    * @param wasCurrent {@link #isCurrent} before the request was authenticated
    * @throws dev.keelson.orchestrator.status.Refusal the store's error, or as the other methods do
@@ -26,7 +26,7 @@ public interface Gate {
   void catchUp(ApiCall call, boolean wasCurrent);
 
   /**
-   * Returns when the user may do this.
+   * Checks that the user may make this request.
    *
    * @throws dev.keelson.orchestrator.status.Refusal 403
    */

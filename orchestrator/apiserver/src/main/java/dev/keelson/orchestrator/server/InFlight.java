@@ -9,8 +9,8 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.LongAdder;
 
 /**
- * Counts the short requests that execute, and limits those that no priority level limits, so that further ones wait at
- * their clients and do not use memory here. Any thread.
+ * Counts executing requests, except watches and streams, and limits those that no priority level limits. Excess
+ * requests are rejected, so that they use no memory here. Thread-safe.
  */
 final class InFlight {
   private static final int RETRY_AFTER_SECONDS = 1;
@@ -32,7 +32,7 @@ final class InFlight {
     this.writes = new Count(writesMax);
   }
 
-  /** @param limited whether the request needs a permit, and is rejected if there is none */
+  /** Runs a request. If it is {@code limited} and the limit is reached, throws a refusal instead. */
   void run(RequestInfo info, boolean limited, Runnable request) {
     var count = READS.contains(info.verb()) ? reads : writes;
     if (limited && !count.permits().tryAcquire()) {
@@ -49,7 +49,7 @@ final class InFlight {
     }
   }
 
-  /** How many are served now. */
+  /** Returns the numbers of executing requests, by metric labels. */
   Map<Map<String, String>, Double> now() {
     return Map.of(
         Map.of("request_kind", "readOnly"), reads.executing().doubleValue(),

@@ -21,7 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** A request from the same process, without a connection. */
+/** An in-process request. The handler's thread responds; the client's thread may wait for {@link #status}. */
 final class LocalCall implements InProcessCall {
   private static final InetSocketAddress HERE = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
 
@@ -31,15 +31,15 @@ final class LocalCall implements InProcessCall {
   private final CompletableFuture<Integer> status = new CompletableFuture<>();
   private volatile Optional<ChangeStream> changes = Optional.empty();
 
-  /** Takes the answer's body. */
+  /** Receives the response body. */
   interface Sink extends AnswerStream {
-    /** The whole body. */
+    /** Writes a document as the whole body. */
     default void write(ObjectNode document) {
       write(JsonText.compact(document), () -> { });
     }
   }
 
-  /** @param program the client's name, which becomes the manager of the fields that it writes */
+  /** {@code program} is the client's name, which becomes the field manager of its writes. */
   LocalCall(Request request, String program, Sink sink) {
     this.request = request;
     this.sink = sink;
@@ -48,7 +48,7 @@ final class LocalCall implements InProcessCall {
         : Map.of("accept", "application/json", "user-agent", program, "content-type", request.contentType());
   }
 
-  /** Completes when the answer begins. */
+  /** Completes when the response begins. */
   CompletableFuture<Integer> status() {
     return status;
   }

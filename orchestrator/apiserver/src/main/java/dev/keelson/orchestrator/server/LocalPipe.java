@@ -10,8 +10,8 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * Passes a body from one thread to another. The writer is notified when a piece was read, and limits by itself how much
- * it writes ahead. Guarded by one lock.
+ * Passes a response body from the handler's thread to one reading thread. The writer gets a callback when a piece is
+ * read, and must itself limit how far it writes ahead. One lock guards the shared state.
  */
 final class LocalPipe extends InputStream implements LocalCall.Sink {
   private final ReentrantLock lock = new ReentrantLock();
@@ -83,7 +83,7 @@ final class LocalPipe extends InputStream implements LocalCall.Sink {
     return count;
   }
 
-  /** Waits for a piece that is not empty; false at the end. */
+  /** Waits for a non-empty piece. Returns false at the end of the stream. */
   private boolean next() {
     Piece piece;
     lock.lock();

@@ -16,6 +16,8 @@ import java.util.concurrent.Semaphore;
  *
  * <p>Controllers send as many requests at a time as there is work, for example for a thousand pods. Here they wait for
  * one of a few slots. Otherwise they would use up the server's request limit, and other clients would be rejected.
+ *
+ * <p>Thread-safe. {@link #send} runs the handler on the caller's thread, and {@link #open} on a new one.
  */
 final class LocalTransport implements Transport {
   /** Leader election does not wait behind the controllers' work. */
@@ -26,7 +28,7 @@ final class LocalTransport implements Transport {
   private final User user;
   private final String program;
 
-  /** @param places shared by all that are in this process */
+  /** All transports of a process share the slots in {@code places}. */
   LocalTransport(Semaphore places, ApiHandler handler, User user) {
     this.places = places;
     this.handler = handler;
@@ -34,7 +36,7 @@ final class LocalTransport implements Transport {
     this.program = program(user.name());
   }
 
-  /** People and tools look for Kubernetes' names in managedFields. */
+  /** Returns the field manager for a user. People and tools expect Kubernetes' names in managedFields. */
   private static String program(String user) {
     return user.startsWith("system:kube-") ? user.substring("system:".length())
         : user.startsWith("system:serviceaccount:kube-system:") ? "kube-controller-manager"

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Converts a custom resource for its field managers, through the webhook of its definition.
+ * Converts a custom resource for its field managers, through the webhook of its CRD.
  *
  * @param own the writer's apiVersion
  */

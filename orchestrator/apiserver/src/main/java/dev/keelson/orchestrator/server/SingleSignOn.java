@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * The settings by which other systems authenticate and authorize users.
+ * The settings for external authentication and authorization: OIDC, webhooks, and their configuration files.
  *
  * @param issuer {@code --oidc-*}
  * @param authorizationWebhook {@code --authorization-webhook-*}

@@ -24,7 +24,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/** Creates the authenticators and authorizers that depend on other systems, and reloads their files. */
+/**
+ * Creates the authenticators and authorizers that depend on other systems, and reloads their files. The thread that
+ * starts the server sets all fields; request threads only read them.
+ */
 final class SingleSignOnWiring implements AutoCloseable {
   private final AccessSettings access;
   private final SingleSignOn settings;
@@ -46,7 +49,7 @@ final class SingleSignOnWiring implements AutoCloseable {
     this.clock = clock;
   }
 
-  /** In kube-apiserver's order, after the server's own kinds of tokens. */
+  /** Creates the authenticators in kube-apiserver's order. They follow those for the server's own tokens. */
   List<TokenAuthenticator> tokens(List<String> audiences) throws IOException {
     var kinds = new ArrayList<TokenAuthenticator>();
     if (settings.issuer().isPresent() || settings.authenticationConfig().isPresent()) {

@@ -9,8 +9,9 @@ import java.time.InstantSource;
 import java.util.function.BooleanSupplier;
 
 /**
- * Sends other processes to another server while this one's store is known to be outdated. Otherwise their watches and
- * cached reads would go on without any change. Health and status pages stay available. Any thread.
+ * Rejects resource requests from other processes while this server's store is known to be outdated, so that clients
+ * switch to another server. Otherwise their watches and cached reads would silently stay stale. Health and status pages
+ * stay available. Thread-safe.
  */
 public final class Suspension {
   /** A client retries on the same connection, so only a new one can reach another server. */

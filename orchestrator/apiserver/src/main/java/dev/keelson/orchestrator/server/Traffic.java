@@ -18,7 +18,7 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 
-/** Limits and counts requests. */
+/** Applies flow control and timeouts to requests, and records their metrics. Thread-safe. */
 final class Traffic implements AutoCloseable {
   private static final String APPLY = "application/apply-patch+yaml";
   private static final Set<String> STREAMS = Set.of("exec", "attach", "portforward", "proxy", "log");
@@ -28,14 +28,14 @@ final class Traffic implements AutoCloseable {
   private final RequestMetrics metrics;
   private final CertificateExpiry certificates;
 
-  /** @param known whether a request is for something that is served */
+  /** {@code known} tests whether the server serves a request's resource and verb. */
   Traffic(Predicate<RequestInfo> known, FlowControl flowControl, InstantSource clock) {
     this.certificates = new CertificateExpiry(clock);
     this.metrics = new RequestMetrics(known);
     this.flowControl = flowControl;
   }
 
-  /** Watches and streams last as long as their clients like. Streams never wait for seats. */
+  /** Runs a request. Watches and streams have no timeout, and streams never wait for seats. */
   void run(ApiCall call, Flow flow, Runnable request) {
     if (isStream(call)) {
       runLong(call, request);
@@ -81,7 +81,7 @@ final class Traffic implements AutoCloseable {
     }
   }
 
-  /** A request has arrived, before it is authenticated. */
+  /** Records a request's arrival, before it is authenticated. */
   void arrived(HttpCall call) {
     certificates.observe(call.clientCertificates());
   }

@@ -120,7 +120,7 @@ import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
-/** Creates and connects the parts of the server. */
+/** Assembles the API server, on the thread that starts it. The accessors are thread-safe afterwards. */
 final class Wiring {
   private static final Set<String> VERBS = Set.of(
       "get", "head", "list", "watch", "create", "update", "patch", "delete", "deletecollection", "post", "put");
@@ -152,7 +152,7 @@ final class Wiring {
   /**
    * Creates the components that all request handlers share.
    *
-   * @param parts takes what has to be closed
+   * @param parts collects the components to close
    */
   Wiring(ObjectStore store, ApiSettings settings, ClusterKeys keys, InstantSource clock, RandomGenerator identities,
       Closer parts) throws IOException {
@@ -177,7 +177,7 @@ final class Wiring {
     this.lastChanges = new LastChanges(store, settings.history(), catalog::registry, access(), clock);
   }
 
-  /** Servers that serve a part of the API see these keys from now on. */
+  /** Presents the new front-proxy certificate to aggregated servers from now on. */
   void show(ClusterKeys renewed) {
     frontProxy.set(renewed.frontProxy().identity());
   }
@@ -186,7 +186,6 @@ final class Wiring {
     return keys;
   }
 
-  /** For metrics of other parts of this process. */
   WorkMetrics work() {
     return work;
   }
@@ -278,7 +277,7 @@ final class Wiring {
         settings.access().proxyHeaders(), random, hasConsole());
   }
 
-  /** Completes when what was defined before the start is served. */
+  /** Starts watching CRDs. The result completes when all existing ones are served. */
   private CompletableFuture<Void> serveDefinitions(OwnWrites writes) {
     var cleanup = parts.add(new Cleanup(catalog, writes));
     var definitions = new Definitions(catalog, schema, extensions.converter(), cleanup, writes, clock);
@@ -373,7 +372,7 @@ final class Wiring {
     }
   }
 
-  /** The store, and those whose leaders hold a lease. */
+  /** Returns the ComponentStatuses: the store, and the components that hold a leader lease. */
   private List<Component> components() {
     return List.of(
         new LeaderComponent("controller-manager", "kube-controller-manager", lookup, clock).component(),
@@ -407,13 +406,13 @@ final class Wiring {
         .addService(IssuerDocuments.KEYS_PATH, text(IssuerDocuments.KEYS_TYPE, () -> documents.get().keys()));
   }
 
-  /** Not for /livez: a restart does not help against a KMS plugin that is down. */
+  /** Adds the store's checks. /livez omits them, because a restart does not help if a KMS plugin is down. */
   private List<Check> withStoreChecks(List<Check> own) {
     return Stream.concat(own.stream(), store.checks().entrySet().stream()
         .map(check -> new Check(check.getKey(), check.getValue()::getAsBoolean))).toList();
   }
 
-  /** Whether the resource exists: clients must not be able to create new series. */
+  /** Whether the resource exists: clients must not be able to create new metric series. */
   private boolean isServed(RequestInfo info) {
     return VERBS.contains(info.verb()) && info.target()
         .map(target -> catalog.registry().find(target.version(), target.resource())

@@ -20,9 +20,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 
-/** The console's login routes, and the user of a request that has its cookie. Any thread that may block. */
+/** Serves the console's login routes, and authenticates requests by session cookie. Thread-safe; calls may block. */
 public final class ConsoleLogin {
-  /** Where an authenticated client creates a one-time ticket. */
+  /** The path at which an authenticated client creates a one-time ticket. */
   public static final String TICKETS_PATH = "/keelson/v1/console/tickets";
 
   private static final String SESSION = ConsoleFiles.ROOT + "session";
@@ -55,7 +55,7 @@ public final class ConsoleLogin {
     return PATHS.contains(path);
   }
 
-  /** As {@link Authentication#authenticate}; a request without a certificate or a token may have a session instead. */
+  /** Like {@link Authentication#authenticate}, but also accepts a session if there is no certificate or token. */
   public User authenticate(HttpCall call, RequestInfo info) {
     try {
       return usesSession(call, info) ? sessions.user(call).orElseThrow(Refusals::unauthorized)
@@ -91,7 +91,7 @@ public final class ConsoleLogin {
     });
   }
 
-  /** Answers a request, or returns false if its path is no login route. */
+  /** Handles a request, or returns false if its path is not a login route. */
   public boolean answer(ApiCall call) {
     var path = call.info().path();
     if (path.equals(SESSION)) {
@@ -102,7 +102,7 @@ public final class ConsoleLogin {
     return isLoginPath(path);
   }
 
-  /** Answers with a one-time ticket for the caller. */
+  /** Responds with a one-time ticket for the caller. */
   public void issueTicket(ApiCall call) {
     tickets.issue(call);
   }

@@ -12,20 +12,20 @@ import dev.keelson.serving.http.Header;
 import dev.keelson.serving.http.HttpCall;
 import java.util.Optional;
 
-/** Connects the session cookie to sessions, and sessions to users. */
+/** Maps the session cookie to a session, and a session to its user. */
 record CookieSessions(Sessions sessions, Authentication authentication) {
   static final ConsoleCookie COOKIE = ConsoleCookie.session("cluster");
 
   /** The audit annotation with the user who has logged in, since the request itself is anonymous. */
   private static final String LOGIN = "keelson.dev/console-login";
 
-  /** Empty if there is no valid session. The request must have passed the {@link RequestCheck}. */
+  /** Returns the user of a valid session, if any. The request must have passed the {@link RequestCheck}. */
   Optional<User> user(HttpCall call) {
     return handle(call).flatMap(sessions::find).filter(login -> PageKey.matches(call, login.pageKey()))
         .flatMap(this::user);
   }
 
-  /** Empty if the credential is not valid any more, or now belongs to another name. */
+  /** Returns empty if the credential is no longer valid, or now belongs to another user name. */
   Optional<User> user(Login login) {
     return user(login.credential()).filter(user -> user.name().equals(login.user()));
   }

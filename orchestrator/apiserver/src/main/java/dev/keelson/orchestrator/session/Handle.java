@@ -7,7 +7,7 @@ import java.util.HexFormat;
 import java.util.Optional;
 
 /**
- * The text of a cookie or a ticket.
+ * The value of a session cookie or a ticket, which identifies and decrypts a stored login.
  *
  * @param owner a digest of the user's name, or of a service account's namespace; it groups keys in the store, so that
  *     they can be counted
@@ -33,7 +33,7 @@ record Handle(String owner, Secret secret) {
     return owner + "." + secret.text();
   }
 
-  /** The end of the key in the store. */
+  /** Returns the suffix of the key in the store. */
   String key() {
     return owner + "/" + secret.derive("key");
   }

@@ -13,16 +13,16 @@ final class Limits {
   /** Enough to type a password and a second factor at the provider. */
   static final Duration OIDC_LIFETIME = Duration.ofMinutes(10);
 
-  /** Sessions of one user or of the service accounts of one namespace, and also tickets; one more ends the oldest. */
+  /** The limit on sessions, and on tickets, per user or service account namespace. A new one evicts the oldest. */
   static final int PER_USER_MAX = 32;
 
-  /** Sessions of all users, and also tickets. Each has a few kilobytes. Administrators may exceed it. */
+  /** The cluster's limit on sessions, and on tickets; each has a few kilobytes. Administrators may exceed it. */
   static final int TOTAL_MAX = 5_000;
 
   /** How long a request waits for the store to confirm a session that this server has seen before. */
   static final Duration STORE_PATIENCE = Duration.ofSeconds(1);
 
-  /** Lookups of such sessions, one for each. They run before flow control, and last long during an outage. */
+  /** The limit on concurrent lookups of known sessions. They precede flow control, and are slow in an outage. */
   static final int KNOWN_LOOKUPS_MAX = 256;
 
   /** Anybody can send an invented cookie, and it is looked up before flow control. */

@@ -10,11 +10,7 @@ import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.ArrayList;
 
-/**
- * The content of a session or a ticket: the credential of a user, until a time.
- *
- * @param pageKey see {@link dev.keelson.console.PageKey}; empty for a ticket
- */
+/** The content of a session or a ticket. Only a session has a {@linkplain dev.keelson.console.PageKey page key}. */
 record Login(String user, Credential credential, String pageKey, Instant expires) {
   private static final ObjectMapper JSON = new ObjectMapper();
 

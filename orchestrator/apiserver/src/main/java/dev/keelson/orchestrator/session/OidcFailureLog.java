@@ -7,7 +7,7 @@ import java.time.InstantSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Logs the causes of failed logins. Anybody can cause one and choose parts of its text, so both are limited. */
+/** Logs failed logins. Anybody can cause one and influence its text, so rate and length are limited. Thread-safe. */
 final class OidcFailureLog {
   private static final Logger LOG = LoggerFactory.getLogger(OidcFailureLog.class);
   private static final int CHARACTERS_MAX = 500;

@@ -28,7 +28,7 @@ import java.util.regex.Pattern;
 
 /**
  * Logs a browser in through the OIDC provider. State, nonce and PKCE verifier are derived from a secret in a cookie, so
- * any server can finish a login, and an anonymous client causes no write to the store.
+ * any server can finish a login, and an anonymous client causes no write to the store. Thread-safe.
  */
 final class OidcLogin {
   static final String START = ConsoleFiles.ROOT + "oidc/start";
@@ -36,7 +36,7 @@ final class OidcLogin {
 
   private static final ConsoleCookie COOKIE = ConsoleCookie.login();
 
-  /** A page of the console, so that a link cannot redirect to another site. */
+  /** Matches only pages of the console, so that a link cannot redirect to another site. */
   private static final Pattern NEXT = Pattern.compile("/ui/(?!oidc/)[!-~&&[^\\\\#]]{0,800}");
 
   private final Supplier<Optional<CodeFlow>> provider;
@@ -61,7 +61,7 @@ final class OidcLogin {
     return provider.get().isPresent();
   }
 
-  /** Answers {@link #START} or {@link #CALLBACK}, always with a redirect. */
+  /** Handles {@link #START} or {@link #CALLBACK}, always with a redirect. */
   void answer(ApiCall call) {
     if (!call.http().method().equals("GET")) {
       throw Refusals.methodNotAllowed();

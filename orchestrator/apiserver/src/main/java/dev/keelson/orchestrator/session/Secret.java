@@ -29,12 +29,12 @@ record Secret(String text) {
     return Optional.of(text).filter(FORM.asMatchPredicate()).map(Secret::new);
   }
 
-  /** A value from which neither the secret nor the value for another purpose can be computed. */
+  /** Returns a value from which neither the secret nor the value for another purpose can be computed. */
   String derive(String purpose) {
     return encode(mac(purpose));
   }
 
-  /** At most once for a secret, because the nonce is fixed. */
+  /** Call it at most once per secret, because the nonce is fixed. */
   byte[] encrypt(byte[] plain) {
     return cipher(Cipher.ENCRYPT_MODE, plain).orElseThrow();
   }

@@ -18,10 +18,10 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * {@code /ui/session}: reports the user, logs in and logs out.
+ * Serves {@code /ui/session}: reports the user, logs in and logs out.
  *
  * @param servers the URL of the console on each server
- * @param clock the page corrects the browser's clock by it: HTTP/2 responses have no Date header
+ * @param clock the time by which the page corrects the browser's clock, because HTTP/2 responses have no Date header
  */
 record SessionPage(CookieSessions sessions, Tickets tickets, OidcLogin oidc, Supplier<List<String>> servers,
     InstantSource clock) {
@@ -92,7 +92,7 @@ record SessionPage(CookieSessions sessions, Tickets tickets, OidcLogin oidc, Sup
     call.replyAsIs(200, "application/json", document.toString().getBytes(StandardCharsets.UTF_8), headers);
   }
 
-  /** As through {@code kubectl proxy}: such a user can neither log in nor log out. */
+  /** Whether the request has a credential, as through {@code kubectl proxy}. Such a user cannot log in or out. */
   private static boolean hasOwnCredential(ApiCall call) {
     return !Credential.of(call.http()).isEmpty() && !call.user().equals(User.ANONYMOUS);
   }

@@ -19,16 +19,17 @@ import java.util.concurrent.TimeUnit;
 /**
  * Finds sessions. Each request reads the store, so a logout applies to all servers at once. While the store does not
  * respond, a session that this server has seen stays valid, because the console is needed most during an outage.
+ * Thread-safe; each lookup of a known session runs on a thread of its own.
  */
 final class Sessions {
   private final StoredLogins stored;
   private final Semaphore unknownLookups = new Semaphore(Limits.UNKNOWN_LOOKUPS_MAX);
   private final Semaphore knownLookups = new Semaphore(Limits.KNOWN_LOOKUPS_MAX);
 
-  /** Whether a session has ended, while the store has not responded. Its concurrent requests share the lookup. */
+  /** The running lookups, by session; true means that it has ended. Concurrent requests share one lookup. */
   private final Map<ByteBuffer, CompletableFuture<Boolean>> pending = new ConcurrentHashMap<>();
 
-  /** An empty value is a session that has ended. */
+  /** The sessions that this server has seen. An empty value marks one that has ended. */
   private final VerifiedCache<Optional<Login>> seen = new VerifiedCache<>(Limits.TOTAL_MAX);
 
   Sessions(StoredLogins stored) {
@@ -87,7 +88,7 @@ final class Sessions {
     return result.completeOnTimeout(false, Limits.STORE_PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
   }
 
-  /** Leaves {@link #pending} before any request has the result, so that the client's next request reads again. */
+  /** Removes the lookup from {@link #pending} before it completes, so that the client's next request reads again. */
   private boolean lookUp(Handle handle) {
     try {
       boolean ended = stored.find(handle).isEmpty();

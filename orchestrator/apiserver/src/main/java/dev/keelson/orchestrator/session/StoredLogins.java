@@ -17,7 +17,7 @@ import java.util.Optional;
 
 /**
  * Sessions or tickets in the store, each encrypted with its client's secret, so that neither the store nor a backup
- * reveals a credential. Leases remove them.
+ * reveals a credential. They expire with their leases. Thread-safe.
  */
 final class StoredLogins {
   private static final int RETRY_AFTER_SECONDS = 60;
@@ -61,14 +61,14 @@ final class StoredLogins {
     return store.get(prefix + handle.key()).object().flatMap(stored -> open(handle, stored));
   }
 
-  /** Of concurrent callers, on any server, only one gets the login. */
+  /** Deletes and returns a login. Among concurrent callers on all servers, only one gets it. */
   Optional<Login> remove(Handle handle) {
     return store.get(prefix + handle.key()).object()
         .filter(stored -> store.delete(stored.key(), stored.revision()) instanceof Swap.Made)
         .flatMap(stored -> open(handle, stored));
   }
 
-  /** A lease may last longer than it was asked to: each new leader restarts it. */
+  /** Checks the expiry itself, because a lease can outlast its TTL: each new leader restarts it. */
   boolean isCurrent(Login login) {
     return clock.instant().isBefore(login.expires());
   }

@@ -13,13 +13,13 @@ import java.util.Optional;
 /** One-time tickets, by which a command or the OIDC login passes a credential to the console's page. */
 record Tickets(StoredLogins stored, CookieSessions sessions) {
   /**
-   * Only for a caller who has presented a credential of that very user. A session, an impersonation and a front proxy
-   * have none, so they cannot outlast what allowed them.
+   * Issues a ticket, but only to a caller that presented the user's own credential. Sessions, impersonation and front
+   * proxies have none, so they cannot obtain access that outlasts their own.
    */
   void issue(ApiCall call) {
     var http = call.http();
     var credential = Credential.of(http);
-    // Whoever reaches kubectl proxy may use its credential, but must not take it away.
+    // A client of kubectl proxy may use its credential, but must not obtain a session with it.
     if (http.header("origin").isPresent() || http.header("x-forwarded-for").isPresent()) {
       throw refusal("a request from a browser or through a proxy");
     }

@@ -5,7 +5,7 @@ public final class Attachment {
   private final String key;
   private final byte[] value;
 
-  /** Takes {@code value} over. */
+  /** Takes ownership of {@code value}. */
   public Attachment(String key, byte[] value) {
     this.key = key;
     this.value = value;

@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
  * (apiserver's storage/etcd3/compact.go). The worker "api-compactor" runs the rounds.
  */
 public final class Compactor implements AutoCloseable {
-  /** As kube-apiserver's {@code --etcd-compaction-interval}. */
+  /** The default of kube-apiserver's {@code --etcd-compaction-interval}. */
   public static final Duration INTERVAL = Duration.ofMinutes(5);
 
   static final String KEY = "compact_rev_key";

@@ -3,9 +3,9 @@ package dev.keelson.orchestrator.storage;
 import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
 
-/** Keys are text; the store orders them by their UTF-8 encoding. */
+/** Converts and compares keys. The store orders them by their UTF-8 bytes. */
 public final class Keys {
-  /** The store's order. Java's own differs for characters beyond the basic plane, whose halves it compares. */
+  /** The store's order. It differs from Java's for surrogate pairs. */
   public static final Comparator<String> ORDER = Keys::compare;
 
   private Keys() {}
@@ -21,12 +21,12 @@ public final class Keys {
   /** The end of the range of all keys that begin with {@code prefix}, which is not empty. */
   public static byte[] end(String prefix) {
     byte[] end = bytes(prefix);
-    // UTF-8 has no byte 0xff, so that the last one can always be counted up.
+    // UTF-8 has no byte 0xff, so the last byte can always be incremented.
     end[end.length - 1]++;
     return end;
   }
 
-  /** {@link #ORDER} for comparing many keys with {@code asked}: Java's own, which is faster, where both agree. */
+  /** Returns {@link #ORDER} for comparisons with {@code asked}, or Java's faster order if that is equivalent. */
   public static Comparator<String> orderAround(String asked) {
     return asked.chars().allMatch(c -> c < Character.MIN_SURROGATE) ? Comparator.naturalOrder() : ORDER;
   }

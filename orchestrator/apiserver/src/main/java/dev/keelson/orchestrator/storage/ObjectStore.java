@@ -7,28 +7,28 @@ import java.util.OptionalLong;
 import java.util.function.BooleanSupplier;
 
 /**
- * A store of objects by key, each with the revision of its last change, from one counter for all of them.
+ * The API server's view of etcd or of the embedded store: values by key, each with its modification revision.
  *
- * <p>Calls may block for seconds, so they belong on virtual threads. All reads are linearizable. If the store cannot
- * answer, they throw the {@link dev.keelson.orchestrator.status.Refusal} for the client. After a failed write, the
- * result is unknown unless the refusal asks to try again. Callers must not change arrays after passing them in.
+ * <p>Thread-safe. Calls may block for seconds, so they belong on virtual threads. All reads are linearizable. On a
+ * store error, calls throw the {@link dev.keelson.orchestrator.status.Refusal} for the client. After a failed write,
+ * the result is unknown unless the refusal asks for a retry. Callers must not change arrays after passing them in.
  */
 public interface ObjectStore extends AutoCloseable {
   Found get(String key);
 
-  /** Gives the revision, or nothing when the key exists. {@code ttlSeconds}: how long it lives at least, 0 = ever. */
+  /** Returns the new revision, or empty if the key exists. {@code ttlSeconds} is a minimum; 0 means no expiry. */
   OptionalLong create(String key, byte[] value, long ttlSeconds);
 
   default OptionalLong create(String key, byte[] value) {
     return create(key, value, 0);
   }
 
-  /** As of {@link #create} in what concerns its life. */
+  /** Replaces the value if the key has the expected revision. {@code ttlSeconds} is as for {@link #create}. */
   default Swap replace(String key, byte[] value, long expectedRevision, long ttlSeconds) {
     return replace(key, value, expectedRevision, ttlSeconds, List.of());
   }
 
-  /** Puts the attachments too, if the swap is made. An expected revision of 0 creates the key. */
+  /** Also puts the attachments if the write succeeds. An expected revision of 0 creates the key. */
   Swap replace(String key, byte[] value, long expectedRevision, long ttlSeconds, List<Attachment> attachments);
 
   default Swap replace(String key, byte[] value, long expectedRevision) {
@@ -44,12 +44,12 @@ public interface ObjectStore extends AutoCloseable {
     return false;
   }
 
-  /** The revision given is that of the deletion. */
+  /** Deletes the key if it has the expected revision. The result has the revision of the deletion. */
   default Swap delete(String key, long expectedRevision) {
     return delete(key, expectedRevision, List.of());
   }
 
-  /** Puts the attachments too, if the swap is made. */
+  /** Also puts the attachments if the deletion succeeds. */
   Swap delete(String key, long expectedRevision, List<Attachment> attachments);
 
   /** Deletes the keys from {@code from} up to {@code to}, which is excluded. */
@@ -65,17 +65,17 @@ public interface ObjectStore extends AutoCloseable {
     return false;
   }
 
-  /** Empty if the store has no quota, or if it is not known. */
+  /** Returns the store's quota; empty if it has none, or if it is unknown. */
   default OptionalLong quotaBytes() {
     return OptionalLong.empty();
   }
 
   PageAnswer page(PageQuery query);
 
-  /** How many keys begin with {@code prefix}. */
+  /** Counts the keys that begin with {@code prefix}. */
   long count(String prefix);
 
-  /** The store's revision: at least that of any change acknowledged before the call. Cheap. */
+  /** Returns the store's revision, which is at least that of any change acknowledged before the call. Cheap. */
   long currentRevision();
 
   /** For health checks: throws unless the store can serve a read. It may give up sooner than a read would. */
@@ -91,8 +91,8 @@ public interface ObjectStore extends AutoCloseable {
   StoreWatch watch(String prefix, long fromRevision);
 
   /**
-   * Whether {@link StoreWatch#requestProgress} can be relied on. Old etcds may promise events that they have not sent
-   * (etcd #15220, #17507).
+   * Whether {@link StoreWatch#requestProgress} can be relied on. Old etcd versions may report progress past events that
+   * they have not sent (etcd #15220, #17507).
    */
   boolean confirmsProgress();
 
@@ -106,7 +106,7 @@ public interface ObjectStore extends AutoCloseable {
     return true;
   }
 
-  /** Health checks, by name, of what reads and writes need besides the store itself. They may block. */
+  /** Returns health checks, by name, for other dependencies of reads and writes, such as KMS. They may block. */
   default Map<String, BooleanSupplier> checks() {
     return Map.of();
   }
@@ -116,7 +116,7 @@ public interface ObjectStore extends AutoCloseable {
     return List.of();
   }
 
-  /** Gives up history below {@code revision}; without effect when that has happened. */
+  /** Compacts the history below {@code revision}. Does nothing if it is already compacted. */
   void compact(long revision);
 
   @Override

@@ -5,11 +5,11 @@ import java.util.List;
 /** The result of {@link ObjectStore#page}. */
 public sealed interface PageAnswer {
   /**
-   * A page.
+   * One page of objects.
    *
-   * @param revision the store's at the time of the read, whatever revision was asked for
-   * @param more whether objects follow; then there is at least one here
-   * @param count how many objects there are from the query's first key on, these included
+   * @param revision the store's current revision, whichever revision was requested
+   * @param more whether more objects follow; if so, this page is not empty
+   * @param count the number of objects from the query's first key on, including this page
    */
   record Page(List<Stored> objects, long revision, boolean more, long count) implements PageAnswer {
     public Page {
@@ -17,9 +17,9 @@ public sealed interface PageAnswer {
     }
   }
 
-  /** The revision that was asked for has been given up. */
+  /** The requested revision has been compacted. */
   record Compacted() implements PageAnswer {}
 
-  /** The store has not come to the revision that was asked for. */
+  /** The store has not reached the requested revision. */
   record Future() implements PageAnswer {}
 }

@@ -1,12 +1,12 @@
 package dev.keelson.orchestrator.storage;
 
 /**
- * Selects objects in key order.
+ * A request for one page of objects, in key order.
  *
- * @param prefix of all keys that count
- * @param from the first key that may come; {@code prefix} itself for a first page
- * @param limit the most that are wanted, 0 = as many as the store likes to give at once
- * @param revision as of when, 0 = now
+ * @param prefix the prefix of all selected keys
+ * @param from the first key, inclusive; {@code prefix} itself for the first page
+ * @param limit the maximum number of objects; 0 lets the store choose
+ * @param revision the revision to read at; 0 for the latest
  */
 public record PageQuery(String prefix, String from, int limit, long revision) {
   public PageQuery {
@@ -23,7 +23,7 @@ public record PageQuery(String prefix, String from, int limit, long revision) {
     return new PageQuery(prefix, from, rows, revision);
   }
 
-  /** What follows {@code page}, as of the same moment. */
+  /** Returns the query for the next page, at the same revision. */
   public PageQuery after(PageAnswer.Page page) {
     long moment = revision == 0 ? page.revision() : revision;
     return new PageQuery(prefix, page.objects().getLast().key() + '\0', limit, moment);

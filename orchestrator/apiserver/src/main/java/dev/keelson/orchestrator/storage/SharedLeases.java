@@ -10,8 +10,8 @@ import java.util.function.LongUnaryOperator;
 
 /**
  * Provides leases for objects that expire. As in kube-apiserver, objects that are created within a minute share one,
- * because a lease for each event would cost more than the event. Guarded by its lock, which is held while a lease is
- * granted, since others would need the same one.
+ * because a lease for each event would cost more than the event. Thread-safe. The lock is held while a lease is
+ * granted, since other callers would need the same one.
  */
 public final class SharedLeases {
   private record Lease(long id, Instant until, int keys) {
@@ -25,13 +25,13 @@ public final class SharedLeases {
   private final ReentrantLock lock = new ReentrantLock();
   private final Map<Long, Lease> newest = new HashMap<>();
 
-  /** @param grant gives the id of a new lease for a number of seconds; may wait */
+  /** {@code grant} takes a TTL in seconds and returns the ID of a new lease; it may block. */
   public SharedLeases(LongUnaryOperator grant, InstantSource time) {
     this.grant = grant;
     this.time = time;
   }
 
-  /** A lease that lasts {@code ttlSeconds} at least; 0 for 0. */
+  /** Returns a lease that lasts at least {@code ttlSeconds}, or 0 (no lease) if that is 0. */
   public long lease(long ttlSeconds) {
     if (ttlSeconds == 0) {
       return 0;

@@ -2,7 +2,7 @@ package dev.keelson.orchestrator.storage;
 
 import java.util.List;
 
-/** An event of a {@link StoreWatch}. Compacted and Broken are the last one. */
+/** An event of a {@link StoreWatch}. Compacted and Broken end the watch. */
 public sealed interface StoreChange {
   /** One or several whole revisions, in order; at least one event. */
   record Events(List<Event> events) implements StoreChange {
@@ -14,14 +14,10 @@ public sealed interface StoreChange {
   /** Everything up to {@code revision} has been delivered. */
   record Progress(long revision) implements StoreChange {}
 
-  /**
-   * The history from which the watch should go on has been given up: list again.
-   *
-   * @param to what comes after this revision is still there
-   */
+  /** The history up to {@code to} has been compacted, so the reader must list again. */
   record Compacted(long to) implements StoreChange {}
 
-  /** The way to the store is lost: watch again from where this one ended. */
+  /** The connection to the store is lost. The reader may watch again from its last revision. */
   record Broken(String why) implements StoreChange {}
 
   /** One change of one object. */
@@ -31,7 +27,7 @@ public sealed interface StoreChange {
     long revision();
   }
 
-  /** A new version, the first one or another. */
+  /** A create or an update. */
   record Put(Stored object) implements Event {
     @Override
     public String key() {
@@ -44,6 +40,6 @@ public sealed interface StoreChange {
     }
   }
 
-  /** The end of an object. */
+  /** The deletion of an object. */
   record Deletion(String key, long revision) implements Event {}
 }

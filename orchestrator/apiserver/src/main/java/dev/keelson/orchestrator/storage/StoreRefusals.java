@@ -7,7 +7,7 @@ import dev.keelson.orchestrator.status.Refusals;
 import io.grpc.Status;
 import java.util.List;
 
-/** Converts errors of the store to refusals. Nothing else does. */
+/** Converts the store's errors to {@link Refusal}s for clients. No other class does this. */
 public final class StoreRefusals {
   private static final String COMPACTED = "etcdserver: mvcc: required revision has been compacted";
   private static final String FUTURE = "etcdserver: mvcc: required revision is a future revision";
@@ -17,11 +17,11 @@ public final class StoreRefusals {
 
   private static final String ATTACHMENT = "failed to store an attachment: ";
 
-  /** The third is from gRPC, for a message far above the store's limit. */
+  /** The errors for {@link #isUnfit}. The third is from gRPC, for a message far above the store's limit. */
   private static final List<String> UNFIT = List.of("etcdserver: mvcc: database space exceeded",
       "etcdserver: request is too large", "code = RESOURCE_EXHAUSTED", "etcdserver: permission denied", ATTACHMENT);
 
-  /** What etcd itself says begins so. */
+  /** The prefix of etcd's own error messages. */
   private static final String SPOKEN = "etcdserver: ";
 
   private StoreRefusals() {}
@@ -39,7 +39,7 @@ public final class StoreRefusals {
     return UNFIT.stream().anyMatch(refusal.text()::contains);
   }
 
-  /** For a write of which nothing was executed, because an attachment could not be prepared. */
+  /** Returns the error for a write that was not executed because an attachment could not be prepared. */
   static Refusal unfitAttachment(Refusal cause) {
     return new Refusal(Reason.UNKNOWN, ATTACHMENT + cause.text(), Details.NONE);
   }
@@ -47,14 +47,14 @@ public final class StoreRefusals {
   /** Whether trying again may help; the call may nevertheless have been executed. */
   public static boolean isTransient(Status status) {
     String text = String.valueOf(status.getDescription());
-    // A connection that breaks under a call comes as UNKNOWN, too.
+    // A connection that breaks during a call is also reported as UNKNOWN.
     boolean broken = status.getCode() == Status.Code.UNKNOWN && !text.startsWith(SPOKEN);
     return status.getCode() == Status.Code.UNAVAILABLE || broken || text.equals(TOO_MANY);
   }
 
   /**
-   * The refusal for the client. If it is certain that nothing was executed, the client is asked to try again; other
-   * errors have etcd's own message and no reason, as in kube-apiserver.
+   * Returns the refusal for the client. If it is certain that nothing was executed, the client is asked to try again;
+   * other errors have etcd's own message and no reason, as in kube-apiserver.
    */
   public static Refusal of(Status status) {
     String text = String.valueOf(status.getDescription());

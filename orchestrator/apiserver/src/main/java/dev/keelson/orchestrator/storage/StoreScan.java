@@ -3,7 +3,7 @@ package dev.keelson.orchestrator.storage;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** Visits all objects with a prefix. Each page is read at the present, so a compaction cannot end the scan. */
+/** Visits all objects with a prefix. Each page is read at the latest revision, so compaction cannot abort it. */
 public final class StoreScan {
   /** At most 150 MB, with objects of the largest size. */
   private static final int PAGE_ROWS = 100;

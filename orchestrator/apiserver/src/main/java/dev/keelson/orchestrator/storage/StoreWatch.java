@@ -5,13 +5,13 @@ import java.util.Optional;
 
 /** A watch whose events are pulled by its reader. One thread reads; any thread may request progress and close it. */
 public interface StoreWatch extends AutoCloseable {
-  /** The next change, or empty after {@code timeout}. */
+  /** Returns the next change, or empty after {@code timeout}. */
   Optional<StoreChange> next(Duration timeout) throws InterruptedException;
 
-  /** Asks for {@link StoreChange.Progress}. A watch that is behind may get none: ask again. */
+  /** Requests a {@link StoreChange.Progress}. A watch that is behind may get none, so repeat the request. */
   void requestProgress();
 
-  /** The reader gets {@link StoreChange.Broken}. */
+  /** Closes the watch; the reader gets {@link StoreChange.Broken}. */
   @Override
   void close();
 }

@@ -7,7 +7,7 @@ public final class Stored {
   private final long revision;
   private final boolean stale;
 
-  /** Takes {@code value} over. */
+  /** Takes ownership of {@code value}. */
   public Stored(String key, byte[] value, long revision) {
     this(key, value, revision, false);
   }
@@ -19,7 +19,7 @@ public final class Stored {
     this.stale = stale;
   }
 
-  /** The same version with its value in another form, which it takes over. */
+  /** Returns this version with a transformed value, and takes ownership of the array. */
   public Stored with(byte[] transformed, boolean isStale) {
     return new Stored(key, transformed, revision, isStale);
   }
@@ -32,7 +32,7 @@ public final class Stored {
     return value;
   }
 
-  /** Of the change that made this version (etcd's mod revision). */
+  /** Returns the modification revision. */
   public long revision() {
     return revision;
   }

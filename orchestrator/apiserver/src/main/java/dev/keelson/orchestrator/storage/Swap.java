@@ -4,9 +4,9 @@ import java.util.Optional;
 
 /** The result of a compare-and-set. */
 public sealed interface Swap {
-  /** It was made, at {@code revision}. */
+  /** The write succeeded, at {@code revision}. */
   record Made(long revision) implements Swap {}
 
-  /** Somebody was faster: this is there now, or nothing. */
+  /** The comparison failed. {@code current} is the stored version, if the key exists. */
   record Lost(Optional<Stored> current) implements Swap {}
 }

@@ -17,10 +17,11 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * A store whose values pass through a transformer. Closing it does not close the store below.
+ * Wraps a store, and passes its values through a transformer, such as encryption. Closing it does not close the wrapped
+ * store. Thread-safe.
  *
- * <p>A current value that cannot be read fails the call: to leave it out would look like a deletion. An earlier version
- * that cannot be read, as after a key was removed, counts as compacted, so that readers continue with the present.
+ * <p>An unreadable current value fails the call, because omitting it would look like a deletion. An unreadable earlier
+ * version, as after a key was removed, counts as compacted, so that readers continue from the latest revision.
  */
 public final class TransformedStore implements ObjectStore {
   private final ObjectStore store;
@@ -56,7 +57,7 @@ public final class TransformedStore implements ObjectStore {
     return read(write(() -> store.delete(key, expectedRevision, transformed(attachments))));
   }
 
-  /** The caller may repeat the change without them: an object can be deleted while its KMS plugin is down. */
+  /** Marks a failure so that the caller retries without attachments. A delete then works while KMS is down. */
   private List<Attachment> transformed(List<Attachment> attachments) {
     try {
       return attachments.stream()
@@ -91,7 +92,7 @@ public final class TransformedStore implements ObjectStore {
     return store.quotaBytes();
   }
 
-  /** Waits for the writes that have begun, which may use what the transformer had before a change. */
+  /** Waits for the writes in progress, which may still use the transformer's previous keys. */
   public void awaitWrites() {
     List.copyOf(writes).forEach(write -> write.done().join());
   }

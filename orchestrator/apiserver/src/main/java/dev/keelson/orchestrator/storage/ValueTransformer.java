@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
 
-/** Converts between the values that the API server uses and those in the store. Any thread; may block. */
+/** Converts between the values that the API server uses and those in the store. Thread-safe; may block. */
 public interface ValueTransformer {
   /** Throws a refusal if the value cannot be read. */
   Stored fromStore(Stored stored);

@@ -1,9 +1,8 @@
 /**
  * The interface to the store of all objects, with etcd's data model.
  *
- * <p>Enter at {@link dev.keelson.orchestrator.storage.ObjectStore}. Its callers block, on virtual threads. The packages
- * below this one implement it: over gRPC, and within the process. {@link dev.keelson.orchestrator.storage.SharedLeases}
- * owns the leases that it has granted.
+ * <p>Start at {@link dev.keelson.orchestrator.storage.ObjectStore}. Its callers block, on virtual threads. Subpackages
+ * implement it, over gRPC and in-process.
  *
  * <p>Must not know: the content of objects, HTTP.
  */

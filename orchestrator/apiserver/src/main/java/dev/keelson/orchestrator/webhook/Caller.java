@@ -15,7 +15,7 @@ public interface Caller {
    */
   JsonNode call(WebhookClientConfig client, JsonNode question, Duration limit) throws CallFailed;
 
-  /** There is no answer. */
+  /** The webhook gave no valid response. */
   final class CallFailed extends Exception {
     private static final long serialVersionUID = 1;
 

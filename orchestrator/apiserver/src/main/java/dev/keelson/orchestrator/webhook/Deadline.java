@@ -11,13 +11,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * A timeout for a whole call. Timeouts of a socket start again with every byte, so a slow server could block a write
- * forever.
+ * Runs a call on a new thread, with a timeout for the whole call. Socket timeouts restart with every byte, so a slow
+ * webhook could otherwise block a write forever.
  */
 final class Deadline {
   private Deadline() {}
 
-  /** Something that may wait for a server. */
+  /** A call that may block on the network. */
   @FunctionalInterface
   interface Call<T> {
     T run() throws IOException, GeneralSecurityException, CallFailed;

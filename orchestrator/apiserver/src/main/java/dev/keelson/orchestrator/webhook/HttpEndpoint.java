@@ -26,7 +26,7 @@ import javax.net.ssl.SSLException;
 
 /**
  * A URL that the administrator has configured, such as that of a webhook or an identity provider. Each request has a
- * connection of its own. Blocks; any thread.
+ * connection of its own. Thread-safe; calls block.
  *
  * @param url with the scheme http or https
  * @param token a bearer token for the server
@@ -56,13 +56,13 @@ public record HttpEndpoint(String url, SSLContext tls, Optional<String> token) {
     return new HttpEndpoint(config.server(), config.tls(), config.token());
   }
 
-  /** Fails like {@link #post}. */
+  /** Sends a GET. Fails like {@link #post}. */
   public Response get(Duration timeout) throws IOException {
     return send("GET", List.of(), new byte[0], timeout);
   }
 
   /**
-   * Makes one attempt.
+   * Posts JSON, without retries.
    *
    * @throws IOException that says why there is no response, without the URL
    */
@@ -70,7 +70,7 @@ public record HttpEndpoint(String url, SSLContext tls, Optional<String> token) {
     return send("POST", List.of(new Header("Content-Type", "application/json")), json, timeout);
   }
 
-  /** As {@link #post}, for a URL-encoded form. */
+  /** Like {@link #post}, for a URL-encoded form. */
   public Response postForm(String form, List<Header> more, Duration timeout) throws IOException {
     var headers = new ArrayList<>(more);
     headers.add(new Header("Content-Type", "application/x-www-form-urlencoded"));
@@ -116,7 +116,7 @@ public record HttpEndpoint(String url, SSLContext tls, Optional<String> token) {
     return headers;
   }
 
-  /** Without the token and the query, which may be secret. */
+  /** Omits the token and the query, which may be secret. */
   @Override
   public String toString() {
     return url.replaceFirst("\\?.*", "");

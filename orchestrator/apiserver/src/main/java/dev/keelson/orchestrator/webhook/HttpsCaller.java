@@ -42,7 +42,7 @@ import javax.net.ssl.SSLSocket;
 
 /**
  * Calls webhooks over HTTPS: at their URL, or at an endpoint of their service. The server's certificate is verified
- * with the configured authorities, or with those of this machine.
+ * with the configured caBundle, or with the system's CAs. Thread-safe; each call runs on a thread of its own.
  */
 public final class HttpsCaller implements Caller {
   private static final ObjectMapper JSON = new ObjectMapper();
@@ -65,7 +65,7 @@ public final class HttpsCaller implements Caller {
   private final Map<String, SSLContext> contexts = new ConcurrentHashMap<>();
   private final IdleConnections idle = new IdleConnections(task -> IDLE_TIMERS.after(IDLE_TIME, task::run));
 
-  /** @param random chooses among the endpoints of a service */
+  /** {@code random} chooses among the endpoints of a service. */
   public HttpsCaller(Lookup lookup, RandomGenerator random) {
     this.random = random;
     this.lookup = lookup;
@@ -133,8 +133,8 @@ public final class HttpsCaller implements Caller {
   }
 
   /**
-   * Empty if the server has closed the connection. It may have read the review, but webhooks get repeated reviews
-   * anyway: a write that meets a conflict is admitted again.
+   * Returns empty if the server has closed the connection. It may have read the review, but webhooks get repeated
+   * reviews anyway: a write that meets a conflict is admitted again.
    */
   private static Optional<ResponseHead> sendUnlessClosed(ClientConnection connection, ClientRequest request)
       throws IOException {

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 
-/** Keeps connections to webhooks open for a short time, so that the next call needs no TLS handshake. Any thread. */
+/** Keeps connections to webhooks open for a short time, so that the next call needs no TLS handshake. Thread-safe. */
 final class IdleConnections {
   static final int CONNECTIONS_MAX = 64;
 
@@ -31,7 +31,7 @@ final class IdleConnections {
   private final Executor afterIdleTime;
   private final List<Entry> entries = new ArrayList<>();
 
-  /** @param afterIdleTime delays each task for as long as a connection may be idle */
+  /** {@code afterIdleTime} must delay each task for as long as a connection may be idle. */
   IdleConnections(Executor afterIdleTime) {
     this.afterIdleTime = afterIdleTime;
   }

@@ -6,7 +6,7 @@ import java.time.InstantSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Logs one line when a server starts to fail and one when it works again, at most once a minute. Any thread. */
+/** Logs one line when a server starts to fail and one when it works again, at most once a minute. Thread-safe. */
 public final class OutageLog {
   private static final Logger LOG = LoggerFactory.getLogger(OutageLog.class);
   private static final Duration PAUSE = Duration.ofMinutes(1);

@@ -15,7 +15,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** A bounded cache of results that expire. Concurrent requests for one key share one computation. Any thread. */
+/** A bounded cache of results that expire. Concurrent requests for one key share one computation. Thread-safe. */
 public final class ResultCache<V> {
   private static final int ENTRIES_MAX = 8_192;
 
@@ -30,11 +30,11 @@ public final class ResultCache<V> {
   }
 
   /**
-   * The cached or computed result. An exception is not cached.
+   * Returns the cached or computed result. An exception is not cached.
    *
-   * @param compute must end by itself; it has its own thread, so that one caller's timeout cannot fail it for others
-   * @param key only its digest is kept
-   * @param lifetime of a result; zero for one that must not be cached
+   * @param key the cache key, of which only a digest is kept
+   * @param compute runs on its own thread, so that one caller's timeout cannot fail it for others; must time out itself
+   * @param lifetime gives the time to live of a result; zero prevents caching
    */
   public V get(String key, Supplier<V> compute, Function<V, Duration> lifetime) {
     var digest = VerifiedCache.key(key.getBytes(UTF_8));
@@ -65,7 +65,7 @@ public final class ResultCache<V> {
     return await(own);
   }
 
-  /** An interrupted caller waits too, and keeps its seat: so there are never more computations than requests. */
+  /** Ignores interrupts: the caller keeps its flow-control seat, so computations never outnumber requests. */
   private V await(CompletableFuture<V> result) {
     try {
       return result.join();

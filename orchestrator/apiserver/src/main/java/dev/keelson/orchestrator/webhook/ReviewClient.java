@@ -14,7 +14,7 @@ import java.util.Set;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeoutException;
 
-/** Sends TokenReviews or SubjectAccessReviews to a webhook, and retries temporary failures. Blocks; any thread. */
+/** Sends TokenReviews or SubjectAccessReviews to a webhook, and retries temporary failures. Thread-safe; blocks. */
 public final class ReviewClient {
   /** The timeout of webhooks that flags configure, and the longest that a file may set. */
   public static final Duration TIMEOUT_MAX = Duration.ofSeconds(30);
@@ -31,18 +31,14 @@ public final class ReviewClient {
   private final OutageLog outage;
   private final Semaphore calls = new Semaphore(CALLS_MAX, true);
 
-  /**
-   * Creates a client.
-   *
-   * @param timeout for a review, with all its attempts
-   */
+  /** Creates a client whose {@code timeout} covers all attempts of one review. */
   public ReviewClient(String purpose, HttpEndpoint endpoint, Duration timeout, InstantSource clock) {
     this.endpoint = endpoint;
     this.timeout = timeout;
     this.outage = new OutageLog("the " + purpose + " webhook " + endpoint, clock);
   }
 
-  /** Returns the status of the answered review. */
+  /** Sends a review, and returns the status from the response. */
   public JsonNode send(String apiVersion, String kind, JsonNode spec) throws IOException {
     var review = JSON.createObjectNode().put("apiVersion", apiVersion).put("kind", kind).set("spec", spec);
     try {

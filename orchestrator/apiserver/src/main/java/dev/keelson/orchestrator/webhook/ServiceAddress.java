@@ -20,12 +20,12 @@ public final class ServiceAddress {
 
   private ServiceAddress() {}
 
-  /** By which the service's servers know themselves. */
+  /** Returns the service's DNS name, for which its certificates are issued. */
   public static String host(ServiceReference service) {
     return service.name() + "." + service.namespace() + ".svc";
   }
 
-  /** As errors name it. */
+  /** Returns the URL for error messages. */
   public static String shown(ServiceReference service) {
     return "https://" + host(service) + ":" + service.port().orElse(HTTPS) + path(service);
   }
@@ -64,7 +64,7 @@ public final class ServiceAddress {
     return "https://" + (ip.contains(":") ? "[" + ip + "]" : ip) + ":" + port.port() + path(service);
   }
 
-  /** Endpoints have the service's names of ports. */
+  /** Returns the name of the service port, by which Endpoints identify it. */
   private static String port(ServiceReference service, List<ServicePort> ports) throws CallFailed {
     int wanted = service.port().orElse(HTTPS);
     for (var port : ports) {

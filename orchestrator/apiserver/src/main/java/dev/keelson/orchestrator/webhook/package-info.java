@@ -1,10 +1,11 @@
 /**
- * Calls webhooks: servers of users that take part in admission, convert versions, authenticate or authorize.
+ * Calls webhooks: external servers for admission, version conversion, authentication or authorization.
  *
- * <p>Enter at {@link dev.keelson.orchestrator.webhook.Caller} for those that API objects configure, and at {@link
- * dev.keelson.orchestrator.webhook.HttpEndpoint} for those in files. The only state is caches.
+ * <p>Start at {@link dev.keelson.orchestrator.webhook.Caller} for those that API objects configure, and at
+ * {@link dev.keelson.orchestrator.webhook.HttpEndpoint} for those in files. Calls block the caller's thread; the only
+ * state is thread-safe caches.
  *
- * <p>Must not know: what is asked.
+ * <p>Must not know: the meaning of a review.
  */
 @NullMarked
 package dev.keelson.orchestrator.webhook;

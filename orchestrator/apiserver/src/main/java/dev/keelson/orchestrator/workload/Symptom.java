@@ -7,11 +7,11 @@ import java.time.format.DateTimeParseException;
 /**
  * Why one version of an object is not ready. It holds times instead of a verdict, so it stays true as time passes.
  *
- * @param failsAt until then, this is normal progress
- * @param expiresAt from then on, it is of no interest
+ * @param failsAt when normal progress turns into a failure
+ * @param expiresAt when the symptom is no longer shown
  */
 record Symptom(String reason, String message, Instant failsAt, Instant expiresAt) {
-  /** Jobs and pods that have failed stay until somebody deletes them. */
+  /** How long a failed Job or pod is reported, since it stays until somebody deletes it. */
   static final Duration FAILURE_SHOWN = Duration.ofDays(1);
 
   static Symptom failing(String reason, String message) {
@@ -30,7 +30,7 @@ record Symptom(String reason, String message, Instant failsAt, Instant expiresAt
     return new Symptom(reason, message, failsAt, instant(time).plus(shown));
   }
 
-  /** With the reason and the message of a condition or a status. */
+  /** Returns a failure with the reason and message of a condition or status; the reason defaults to "Failed". */
   static Symptom failed(String reason, String message) {
     return failing(reason.isEmpty() ? "Failed" : reason, message);
   }

@@ -12,7 +12,7 @@ import dev.keelson.orchestrator.view.AnyCondition;
 import java.time.Duration;
 import java.util.Optional;
 
-/** The kinds that are diagnosed. Missing replicas alone are no failure: the pods tell whether they will come. */
+/** The kinds that are diagnosed. Missing replicas alone are no failure: the pods' own symptoms show why. */
 enum Workload {
   DEPLOYMENT("apps", "deployments", "Deployment"),
   STATEFUL_SET("apps", "statefulsets", "StatefulSet"),
@@ -32,7 +32,7 @@ enum Workload {
     this.kind = kind;
   }
 
-  /** Empty for an object that is ready or has succeeded. */
+  /** Returns the symptom, or empty for an object that is ready or has succeeded. */
   Optional<Symptom> diagnose(JsonNode object) {
     return switch (this) {
       case DEPLOYMENT -> of(Deployment.of(object));

@@ -24,10 +24,10 @@ import java.util.WeakHashMap;
 import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 
-/** Counts the workloads of each kind that the user may list, and names those that are not ready. */
+/** Counts the workloads of each kind that the user may list, and names those that are not ready. Thread-safe. */
 public final class WorkloadsPage {
   public static final String PATH = "/keelson/v1/workloads";
-  /** Serves the diagnosis alone, if the program has one. */
+  /** The path at which the embedding program may serve only the diagnosis. */
   public static final String FINDINGS_PATH = "/keelson/v1/findings";
   private static final int LISTED_MAX = 50;
   private static final int TEXT_MAX = 500;
@@ -42,11 +42,11 @@ public final class WorkloadsPage {
   /** Reads the watch caches. */
   @FunctionalInterface
   public interface Caches {
-    /** In one namespace or, if that is empty, in all. Empty for a resource that is not served. */
+    /** Returns the objects of a namespace, or of all if it is empty. Empty for a resource that is not served. */
     Optional<List<Entry>> entries(String group, String plural, String namespace);
   }
 
-  /** @param owner the UID of a pod's controller, or else of the object itself */
+  /** An object's symptom. {@code owner} is the UID of a pod's controller, or else of the object itself. */
   private record Finding(String namespace, String name, String owner, Symptom symptom) {}
 
   public WorkloadsPage(Caches caches, Access access, InstantSource clock) {
@@ -120,7 +120,7 @@ public final class WorkloadsPage {
         .findFirst().map(OwnerReference::uid).orElse(metadata.uid());
   }
 
-  /** Bounds a text that quotes an object. */
+  /** Truncates a text that may contain long parts of an object. */
   public static String shortened(String text) {
     return text.length() <= TEXT_MAX ? text : text.substring(0, text.offsetByCodePoints(TEXT_MAX, -1)) + "…";
   }

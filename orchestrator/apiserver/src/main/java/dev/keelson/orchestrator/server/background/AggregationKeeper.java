@@ -6,12 +6,12 @@ import dev.keelson.orchestrator.aggregate.Availability;
 import dev.keelson.orchestrator.server.background.Follower.Observer;
 import dev.keelson.orchestrator.types.apiregistration.v1.APIService;
 
-/** Updates the aggregator and the availability check when APIServices change. */
+/** Updates the aggregator and the availability check when APIServices change. Runs on their watch's worker. */
 public record AggregationKeeper(Aggregator aggregator, Availability availability) implements Observer {
   public static final String GROUP = "apiregistration.k8s.io";
   public static final String PLURAL = "apiservices";
 
-  /** Not every change of the condition starts a check: servers that disagree would check and write without end. */
+  /** A status change alone starts no check, or servers that disagree would check and write forever. */
   @Override
   public void put(ObjectNode service) {
     if (aggregator.put(APIService.of(service))) {

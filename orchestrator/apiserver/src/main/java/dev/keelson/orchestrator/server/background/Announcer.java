@@ -12,7 +12,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Keeps this server among the endpoints of the Service {@code kubernetes}, from the moment it listens until it leaves.
- * The worker "server-endpoints" does both, so a renewal cannot follow the withdrawal. Any thread may call it.
+ * The worker "server-endpoints" renews and withdraws the entry, so a renewal cannot follow the withdrawal. Thread-safe.
  */
 public final class Announcer implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Announcer.class);
@@ -28,7 +28,7 @@ public final class Announcer implements AutoCloseable {
 
   /** The result of {@link #leave}. */
   public enum Departure {
-    /** Pods turn to other servers, as soon as their nodes have seen the change. */
+    /** Other servers remain. Pods switch to them once their nodes have seen the change. */
     REPLACED,
     /** This server was no endpoint, or the only one. */
     ALONE,
@@ -36,7 +36,7 @@ public final class Announcer implements AutoCloseable {
     FAILED
   }
 
-  /** Before {@link #start}. */
+  /** Sets the endpoints to maintain. Call it before {@link #start}. */
   public void use(ServerEndpoints endpoints) {
     known.complete(endpoints);
   }
@@ -47,12 +47,12 @@ public final class Announcer implements AutoCloseable {
     worker.start();
   }
 
-  /** For {@code /readyz}. */
+  /** Whether {@link #leave} has not been called yet; for {@code /readyz}. */
   public boolean isStaying() {
     return !leaving;
   }
 
-  /** Only after {@link #start}. Waits for a few seconds at most; may be repeated. */
+  /** Withdraws this server, waiting a few seconds at most. Call it after {@link #start}; it may be repeated. */
   public Departure leave() {
     leaving = true;
     worker.post(this::withdraw);

@@ -20,7 +20,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Deletes the objects of definitions that are being deleted, and then the definitions. Each has its own worker. */
+/** Deletes all objects of a terminating CRD, and then the CRD. Thread-safe; each CRD gets a worker "crd-cleanup". */
 public final class Cleanup implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Cleanup.class);
 
@@ -36,7 +36,7 @@ public final class Cleanup implements AutoCloseable {
     this.writes = writes;
   }
 
-  /** Does nothing when it has begun already. */
+  /** Starts the cleanup, unless it is already running. */
   void begin(CustomResourceDefinition definition) {
     running.computeIfAbsent(definition.uid(),
         _ -> Workers.SYSTEM.named("crd-cleanup").backoff(PAUSES).start(() -> attempt(definition)));
@@ -60,7 +60,7 @@ public final class Cleanup implements AutoCloseable {
     }
   }
 
-  /** Returns whether there were none. */
+  /** Deletes the objects. Returns true if none was left. */
   private boolean deleteAll(Served served) {
     var all = Selection.all(StoredObjects.prefix(served.stored()));
     boolean none = true;

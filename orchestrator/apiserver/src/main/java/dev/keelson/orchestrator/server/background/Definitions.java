@@ -21,9 +21,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Serves custom resources: assigns names to definitions, updates the catalog, and deletes the objects of deleted
- * definitions. Every server does this; if several write the same status, one wins. Owned by the thread that watches
- * definitions.
+ * Serves the resources of CRDs: accepts their names, updates the catalog, and starts the cleanup of deleted CRDs. Every
+ * server does this; if several write the same status, one wins. Only the worker that watches CRDs calls it.
  */
 public final class Definitions implements Observer {
   private static final Logger LOG = LoggerFactory.getLogger(Definitions.class);
@@ -36,7 +35,7 @@ public final class Definitions implements Observer {
   private final InstantSource clock;
   private final TreeMap<String, Known> known = new TreeMap<>();
 
-  /** A definition without its schemas, which are large, and the resources that were made of it. */
+  /** A CRD without its schemas, which are large, and the resources that it defines. */
   private record Known(CustomResourceDefinition definition, List<Resource> resources) {
     static Known of(CustomResourceDefinition definition, List<Resource> resources) {
       var outline = CustomResourceDefinition.empty().setStatus(definition.status().copy());
@@ -81,7 +80,7 @@ public final class Definitions implements Observer {
     }
   }
 
-  /** Whether it leads to the same resources. */
+  /** Whether two versions of a CRD define the same resources. */
   private static boolean isSame(CustomResourceDefinition one, CustomResourceDefinition other) {
     return one.uid().equals(other.uid()) && one.metadata().generation() == other.metadata().generation()
         && one.status().acceptedNames().sameAs(other.status().acceptedNames())
@@ -93,10 +92,7 @@ public final class Definitions implements Observer {
     return Definition.isEstablished(definition) ? Definition.resources(definition, schema) : List.of();
   }
 
-  /**
-   * Writes the names into the definition. If it has been changed meanwhile, the change will arrive, and this is tried
-   * again.
-   */
+  /** Stores the accepted names in the CRD's status. After a conflict, the next watch event triggers a retry. */
   private CustomResourceDefinition withAcceptedNames(CustomResourceDefinition definition) {
     if (definition.isDeleting()) {
       return definition;
@@ -124,7 +120,7 @@ public final class Definitions implements Observer {
     retryConflicts(name);
   }
 
-  /** Names that a definition has given up may be free for the others. */
+  /** Retries the CRDs with name conflicts, because the changed CRD may have released names. */
   private void retryConflicts(String changed) {
     List.copyOf(known.values()).stream().map(Known::definition).filter(other -> !other.name().equals(changed))
         .filter(other -> !Definition.isEstablished(other) || !other.status().isTrue("NamesAccepted"))

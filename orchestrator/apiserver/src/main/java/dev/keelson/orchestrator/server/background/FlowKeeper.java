@@ -11,7 +11,7 @@ import dev.keelson.orchestrator.types.flowcontrol.v1.FlowSchemaCondition;
 import dev.keelson.serving.lifecycle.Closer;
 import java.time.InstantSource;
 
-/** Reports in each FlowSchema whether its priority level exists. */
+/** Reports in each FlowSchema whether its priority level exists. The workers that watch both kinds call it. */
 public final class FlowKeeper {
   public static final String GROUP = "flowcontrol.apiserver.k8s.io";
   public static final String SCHEMAS = "flowschemas";
@@ -29,7 +29,7 @@ public final class FlowKeeper {
     this.clock = clock;
   }
 
-  /** Follows schemas and levels until {@code parts} is closed. */
+  /** Watches schemas and levels until {@code parts} is closed. */
   public static void start(ResourceCatalog catalog, Lookup lookup, InstantSource clock, Closer parts) {
     var keeper = new FlowKeeper(catalog.stored(GROUP, SCHEMAS).orElseThrow(), lookup, clock);
     parts.add(Follower.of(catalog, GROUP, SCHEMAS, Observer.of(FlowSchema::of, keeper::check, _ -> { })));
@@ -45,7 +45,7 @@ public final class FlowKeeper {
     return schema.spec().priorityLevelConfiguration().name();
   }
 
-  /** If the schema has been changed meanwhile, the change will arrive, and this is tried again. */
+  /** Updates the condition Dangling. After a conflict, the next watch event triggers a retry. */
   private void check(FlowSchema schema) {
     boolean found = lookup.read(GROUP, LEVELS, "", level(schema)).isPresent();
     var message = "This FlowSchema references the PriorityLevelConfiguration object named \"" + level(schema)

@@ -34,7 +34,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Watches a resource and updates an index in this process. After a gap, the objects are listed again, and the
  * differences become changes. Its worker "follower" owns the fields and calls the observer, so changes arrive in order
- * and one at a time. The public methods are for any thread.
+ * and one at a time. The public methods are thread-safe.
  */
 public final class Follower implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Follower.class);
@@ -42,7 +42,7 @@ public final class Follower implements AutoCloseable {
   /** Practically unlimited. */
   private static final Duration WATCH_TIME = Duration.ofDays(365);
 
-  /** A store that cannot be reached is tried again. */
+  /** The delay before an unreachable store is tried again. */
   private static final Duration PAUSE = Duration.ofMillis(500);
 
   /** The delays before an object is passed to a failing observer again. */
@@ -59,16 +59,16 @@ public final class Follower implements AutoCloseable {
   private final Worker worker;
   private volatile Optional<Watch> watching = Optional.empty();
 
-  /** Gets the objects of a resource. */
+  /** Receives the objects of a resource, on the follower's worker. */
   public interface Observer {
     void put(ObjectNode object);
 
     void remove(ObjectNode object);
 
-    /** Follows the objects and removals of each list. Before the first call, the observer knows only some objects. */
+    /** Called after each list has been delivered. Until the first call, the observer knows only some objects. */
     default void listed() {}
 
-    /** The tree that this observer gets of an entry. */
+    /** Returns the tree that this observer receives for an entry. */
     default ObjectNode tree(Entry entry) {
       return entry.tree();
     }
@@ -81,7 +81,7 @@ public final class Follower implements AutoCloseable {
       return create(view, put, remove, Entry::tree);
     }
 
-    /** One that only reads, and gets the {@linkplain Entry#shared shared trees}. */
+    /** Returns an observer that gets the {@linkplain Entry#shared shared trees}, and must not modify them. */
     static <T> Observer reading(Function<ObjectNode, T> view, Consumer<T> put, Consumer<T> remove) {
       return create(view, put, remove, Entry::shared);
     }
@@ -107,7 +107,6 @@ public final class Follower implements AutoCloseable {
     }
   }
 
-  /** @param prefix of the keys */
   Follower(WatchCache cache, String prefix, Observer observer) {
     this.cache = cache;
     this.all = Selection.all(prefix);
@@ -154,7 +153,7 @@ public final class Follower implements AutoCloseable {
     return Next.now();
   }
 
-  /** Returns the revision of the list. */
+  /** Lists the objects, passes the differences to the observer, and returns the list's revision. */
   private long list() {
     var listing = cache.list(ListQuery.whole(new ReadPoint.Latest()), all);
     var gone = new HashSet<>(known.keySet());
@@ -198,7 +197,7 @@ public final class Follower implements AutoCloseable {
     }
   }
 
-  /** Ends soon if an object has to be passed to the observer again. */
+  /** Watches from the revision. Returns early if the observer failed on an object, so that the next list retries it. */
   private void follow(long revision) throws InterruptedException {
     boolean complete = owed.isEmpty();
     try (var watch = cache.watch(new WatchQuery(new Start.After(revision), timeout(), false), all)) {

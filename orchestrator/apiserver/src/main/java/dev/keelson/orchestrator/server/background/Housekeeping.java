@@ -18,7 +18,7 @@ import org.slf4j.LoggerFactory;
 public final class Housekeeping implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Housekeeping.class);
 
-  /** As kube-apiserver repairs its ranges. */
+  /** kube-apiserver's interval for repairing allocations. */
   private static final Duration REPAIR_INTERVAL = Duration.ofMinutes(3);
 
   private static final Duration SERVICES_INTERVAL = Duration.ofSeconds(10);

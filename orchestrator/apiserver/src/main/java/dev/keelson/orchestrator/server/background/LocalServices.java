@@ -19,7 +19,8 @@ import java.util.stream.Collectors;
 
 /**
  * Creates APIServices for the API groups that this server serves itself, because people and tools expect them. Those
- * that a user has changed are left alone, so a group can be delegated to another server. Owned by one thread.
+ * that a user has changed are left alone, so a group can be delegated to another server. The worker "housekeeping"
+ * calls it.
  */
 public final class LocalServices {
   private static final String AUTOMATIC = "kube-aggregator.kubernetes.io/automanaged";
@@ -36,7 +37,7 @@ public final class LocalServices {
     this.systemFields = systemFields;
   }
 
-  /** Adds those that are missing, and takes away those of definitions that have gone and of unlisted versions. */
+  /** Creates missing APIServices, and deletes those of deleted CRDs and of versions that discovery hides. */
   public void ensure() {
     var served = catalog.registry();
     var registry = served.listed();

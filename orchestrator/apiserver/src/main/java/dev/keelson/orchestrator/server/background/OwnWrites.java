@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Writes objects for the server itself, with the same steps as for clients. */
+/** Writes objects for the server itself, with the same steps as for clients. Thread-safe. */
 public final class OwnWrites implements ClusterObjects {
   private static final User SELF = new User("system:apiserver", "", List.of("system:masters"), Map.of());
   private static final String MANAGER = "kube-apiserver";
@@ -65,7 +65,7 @@ public final class OwnWrites implements ClusterObjects {
     return served.objects().replace(object, old);
   }
 
-  /** What has gone meanwhile is as gone as it should be. */
+  /** Deletes the object, unless it is already gone. */
   void delete(Served served, ObjectNode object) {
     var options = new DeleteRequest(
         false, Optional.empty(), Optional.empty(), Optional.of(Metadata.uid(object)), Optional.empty(),

@@ -10,7 +10,10 @@ import dev.keelson.orchestrator.types.admissionregistration.v1.ValidatingAdmissi
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Activates policies, and reports that in their status, because users wait for it. Also reports type errors. */
+/**
+ * Activates ValidatingAdmissionPolicies, and writes observedGeneration, which users wait for, and type errors to their
+ * status. Runs on the worker that watches them.
+ */
 public record PolicyKeeper(Policies policies, TypeCheck types, Lookup lookup) implements Observer {
   private static final Logger LOG = LoggerFactory.getLogger(PolicyKeeper.class);
   public static final String PLURAL = "validatingadmissionpolicies";

@@ -13,7 +13,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Updates aggregated cluster roles. This is not a controller, because until it has run, only system:masters can do
- * anything.
+ * anything. Only the worker that watches ClusterRoles calls it.
  */
 public final class RoleAggregation implements Observer {
   private static final Logger LOG = LoggerFactory.getLogger(RoleAggregation.class);
@@ -44,14 +44,14 @@ public final class RoleAggregation implements Observer {
     aggregate();
   }
 
-  /** Rules from a part of the roles would take permissions away until the others arrive. */
+  /** Waits for the first full list: aggregating only some roles would revoke permissions until the others arrive. */
   private void aggregate() {
     if (knowsAll) {
       roles.values().stream().filter(ClusterRole::hasAggregationRule).toList().forEach(this::write);
     }
   }
 
-  /** If the role has been changed meanwhile, the change will arrive, and this is tried again. */
+  /** After a conflict, the next watch event triggers a retry. */
   private void write(ClusterRole role) {
     var rules = Aggregation.rules(role, roles.values());
     if (role.hasRules() && rules.equals(role.rules())) {

@@ -45,7 +45,7 @@ public final class RoleBootstrap {
     }
   }
 
-  /** Another server may be faster. */
+  /** Ignores an object that another server has created first. */
   private void create(ObjectRegistry objects, ApiObject desired) {
     var object = desired.copy().tree();
     systemFields.identify(object);

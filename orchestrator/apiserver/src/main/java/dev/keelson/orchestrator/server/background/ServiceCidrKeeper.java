@@ -27,8 +27,8 @@ public final class ServiceCidrKeeper {
   }
 
   /**
-   * Creates the object, or updates it after the flag was changed, which no client may. Only at the start: servers with
-   * different flags would otherwise overwrite each other continually.
+   * Creates the object, or updates its otherwise immutable spec if the flag has changed. Call it only at startup, or
+   * servers with different flags would overwrite each other continually.
    */
   public void start() {
     ensure();

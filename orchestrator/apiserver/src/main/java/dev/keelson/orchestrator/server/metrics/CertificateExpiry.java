@@ -9,7 +9,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 
-/** The remaining lifetime of the client certificates of requests. Any thread. */
+/** A histogram of the remaining lifetime of the requests' client certificates. Thread-safe. */
 public final class CertificateExpiry {
   /** kube-apiserver's buckets, up to 360 days. */
   private static final List<Double> BOUNDS_SECONDS = List.of(0.0, 1_800.0, 3_600.0, 7_200.0, 21_600.0, 43_200.0,

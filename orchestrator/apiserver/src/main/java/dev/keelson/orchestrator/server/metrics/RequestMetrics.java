@@ -13,7 +13,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Predicate;
 
-/** Counts requests. Any thread. */
+/** Counts and times requests. Thread-safe. */
 public final class RequestMetrics {
   /** kube-apiserver's buckets. */
   private static final List<Double> BOUNDS_SECONDS = List.of(0.005, 0.025, 0.05, 0.1, 0.2, 0.4, 0.6, 0.8, 1.0, 1.25,
@@ -28,17 +28,13 @@ public final class RequestMetrics {
   private final Map<Answered, LongAdder> terminated = new ConcurrentHashMap<>();
   private final Map<Series, LongAdder> longRunning = new ConcurrentHashMap<>();
 
-  /**
-   * Counts nothing yet.
-   *
-   * @param known whether a request is for something that is served
-   */
+  /** Counts only the requests that {@code known} accepts: those for a resource and verb that are served. */
   public RequestMetrics(Predicate<RequestInfo> known) {
     this.known = known;
   }
 
   /**
-   * A request has been answered to its end.
+   * Records a completed request.
    *
    * @param own its duration without the waits in queues and for webhooks; empty for watches and streams
    */
@@ -52,14 +48,14 @@ public final class RequestMetrics {
     own.ifPresent(time -> ownDurations.computeIfAbsent(series, _ -> new Durations(BOUNDS_SECONDS)).add(time));
   }
 
-  /** The server has ended a request to protect itself. */
+  /** Records a request that the server rejected because of overload, or that timed out. */
   public void terminated(RequestInfo info, int code) {
     if (known.test(info)) {
       terminated.computeIfAbsent(new Answered(Series.of(info, false), code), _ -> new LongAdder()).increment();
     }
   }
 
-  /** A watch or a stream begins; what is returned ends it. */
+  /** Records the start of a watch or stream, and returns the action that records its end. */
   public Runnable lasts(RequestInfo info) {
     if (!known.test(info)) {
       return () -> {};

@@ -10,11 +10,11 @@ import java.util.TreeMap;
 /**
  * The labels of a request metric.
  *
- * @param verb as kube-apiserver writes it: HTTP's method, or what it means here
+ * @param verb kube-apiserver's label: the HTTP method, or a more specific verb such as LIST or APPLY
  * @param scope resource, namespace or cluster; empty for paths that are not resources
  */
 record Series(String verb, String group, String version, String resource, String subresource, String scope) {
-  /** What verbs of authorization are called here; the others in capitals. */
+  /** The labels of the verbs that are not simply written in upper case. */
   private static final Map<String, String> VERBS = Map.of("create", "POST", "update", "PUT");
 
   /** The series of a request; {@code applies} distinguishes server-side apply from other patches. */
@@ -33,7 +33,7 @@ record Series(String verb, String group, String version, String resource, String
     return target.namespace().isEmpty() ? "cluster" : "namespace";
   }
 
-  /** With the status code, if there is one. */
+  /** Returns the labels, including the status code if there is one. */
   Map<String, String> labels(Optional<Integer> code) {
     var labels = new TreeMap<>(Map.of("verb", verb, "group", group, "version", version, "resource", resource,
         "subresource", subresource, "scope", scope, "component", "apiserver"));

@@ -1,8 +1,8 @@
 /**
  * Request metrics for Prometheus, with kube-apiserver's names, labels and buckets.
  *
- * <p>Enter at {@link dev.keelson.orchestrator.server.metrics.RequestMetrics}. Any thread may count. Only existing
- * resources are counted, so clients cannot create new series.
+ * <p>Start at {@link dev.keelson.orchestrator.server.metrics.RequestMetrics}. Request threads update the counters
+ * concurrently. Only existing resources are counted, so clients cannot create new series.
  *
  * <p>Must not know: HTTP. If nothing counts a value, the metric is left out.
  */

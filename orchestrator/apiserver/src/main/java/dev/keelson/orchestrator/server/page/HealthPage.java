@@ -9,17 +9,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** /healthz, /livez and /readyz: all checks, or a single one by name. */
+/** Serves /healthz, /livez or /readyz: all checks, or a single one by name. */
 public final class HealthPage implements Page {
   private static final String TEXT = "text/plain; charset=utf-8";
 
   private final String path;
   private final List<Check> checks;
 
-  /** Something that can be well or not. */
+  /** A named health check. */
   public record Check(String name, Probe probe) {}
 
-  /** Says whether all is well; may wait a little. */
+  /** Tests whether a component is healthy; may block briefly. */
   @FunctionalInterface
   public interface Probe {
     boolean isWell();

@@ -7,12 +7,12 @@ import dev.keelson.orchestrator.status.Refusals;
 import java.util.HashMap;
 import java.util.Map;
 
-/** /openapi/v3, an index and a document for each group and version, and /openapi/v2, one for everything. */
+/** Serves /openapi/v3 (an index, and a document per group version) and /openapi/v2 (a single document). */
 public final class OpenApiPages {
   private static final String V3 = "/openapi/v3";
   private static final String GNOSTIC = "application/com.github.proto-openapi.spec.v2";
 
-  /** A document is asked for under a name that has its hash, so it never changes. */
+  /** The cache headers for a URL that contains the document's hash, and so never changes. */
   private static final Map<String, String> FOREVER =
       Map.of("cache-control", "public, immutable", "expires", "Thu, 31 Dec 2037 23:55:55 GMT");
 

@@ -15,7 +15,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Supplier;
 
-/** Finds the {@link Page} of a path. */
+/** Routes non-resource paths to their {@link Page}. Filled at startup; request threads only read it. */
 public final class Pages {
   private static final Set<String> READS = Set.of("GET", "HEAD");
 
@@ -37,7 +37,7 @@ public final class Pages {
     return add(path, page);
   }
 
-  /** Adds a page that also answers all paths below it. */
+  /** Adds a page that also serves all paths below it. */
   public Pages addTree(String path, Page page) {
     trees.add(path);
     return add(path, page);
@@ -64,7 +64,7 @@ public final class Pages {
     call.replyBytes(200, reply.type(), reply.body());
   }
 
-  /** Has the index of paths show more than the pages that were added. */
+  /** Adds these paths, which other handlers serve, to the index at {@code /}. */
   public Pages list(Supplier<? extends Collection<String>> paths) {
     others = paths;
     return this;
@@ -105,7 +105,7 @@ public final class Pages {
     call.replyBytes(200, "application/json", document.toPrettyString().getBytes(StandardCharsets.UTF_8));
   }
 
-  /** For unknown paths, in the words of Go's server. */
+  /** Responds with the 404 page of Go's HTTP server. */
   public static void unknown(ApiCall call) {
     call.replyBytes(404, "text/plain; charset=utf-8", "404 page not found\n".getBytes(StandardCharsets.UTF_8));
   }

@@ -7,8 +7,8 @@ import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
- * Routes under {@code /keelson/} that the program around the API server adds. Requests reach them after authentication
- * and authorization, as non-resource URLs. Any thread.
+ * Routes under {@code /keelson/} that the program which embeds the API server adds. Requests reach them after
+ * authentication and authorization, as non-resource URLs. Thread-safe.
  */
 public final class ProgramRoutes {
   public static final String PREFIX = "/keelson/";
@@ -49,12 +49,12 @@ public final class ProgramRoutes {
     return routes.stream().filter(route -> route.matches(path) && route.method().equals(method)).findFirst();
   }
 
-  /** All routes are added. Until then, clients are told to retry instead of that a route does not exist. */
+  /** Declares that all routes are added. Until then, clients get 503 instead of 404, so that they retry. */
   public void complete() {
     complete = true;
   }
 
-  /** Answers a request, or returns false if there is no route for its path. */
+  /** Handles a request, or returns false if there is no route for its path. */
   public boolean answer(ApiCall call) {
     var path = call.info().path();
     if (!path.startsWith(PREFIX)) {

@@ -8,7 +8,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 
-/** /version: the Kubernetes version of this API, from which clients derive what they can use. */
+/** Serves /version: the Kubernetes version of this API, from which clients derive what they can use. */
 public final class VersionPage implements Page {
   private final Info version = Info.empty();
 
@@ -28,7 +28,7 @@ public final class VersionPage implements Page {
         .setPlatform("linux/" + Product.architecture());
   }
 
-  /** Of the source that this was built from, as the build has noted it; empty where there was no repository. */
+  /** Returns the Git commit that the build recorded, or "" if it was built outside a repository. */
   private static String commit() {
     try (var file = VersionPage.class.getResourceAsStream("commit")) {
       return file == null ? "" : new String(file.readAllBytes(), StandardCharsets.US_ASCII).strip();

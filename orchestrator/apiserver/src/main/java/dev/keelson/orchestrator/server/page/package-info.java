@@ -1,7 +1,7 @@
 /**
- * What the API server answers outside the resources: discovery, OpenAPI, health, version.
+ * The handlers for non-resource paths: OpenAPI, health, version, and the routes under {@code /keelson/}.
  *
- * <p>Enter at {@link dev.keelson.orchestrator.server.page.Pages}. No state.
+ * <p>Start at {@link dev.keelson.orchestrator.server.page.Pages}. Handlers run on the request's thread.
  *
  * <p>Must not know: requests for resources, permissions.
  */

@@ -22,16 +22,19 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Resolves one gRPC target to a list of endpoints: {@code etcd-endpoints:///host:port,host:port}. */
+/**
+ * Resolves one gRPC target to a list of endpoints: {@code etcd-endpoints:///host:port,host:port}. gRPC's
+ * synchronization context owns the state; each host name is looked up by a worker "etcd-resolver".
+ */
 final class EndpointResolver extends NameResolver {
   private static final String SCHEME = "etcd-endpoints";
   private static final Duration RESOLVE_PERIOD = Duration.ofSeconds(1);
 
   private final List<String> endpoints;
-  /** Owns the fields below. */
+  /** Serializes all access to the fields below. */
   private final SynchronizationContext owner;
   private final Map<String, InetSocketAddress> addresses = new LinkedHashMap<>();
-  /** One for each endpoint that has a name. */
+  /** One worker for each endpoint that has a host name. */
   private final List<Worker> followers = new ArrayList<>();
 
   private EndpointResolver(List<String> endpoints, SynchronizationContext owner) {
@@ -39,7 +42,7 @@ final class EndpointResolver extends NameResolver {
     this.owner = owner;
   }
 
-  /** The name that {@link Provider} understands. */
+  /** Returns the gRPC target that {@link Provider} resolves. */
   static String target(EtcdEndpoints endpoints) {
     return SCHEME + ":///" + String.join(",",
         endpoints.urls().stream().map(url -> url.getHost() + ":" + EtcdEndpoints.port(url)).toList());
@@ -66,7 +69,7 @@ final class EndpointResolver extends NameResolver {
     notifyListener(listener);
   }
 
-  /** Names are resolved regularly anyway. */
+  /** Does nothing, because names are resolved every second anyway. */
   @Override
   public void refresh() {}
 
@@ -76,7 +79,7 @@ final class EndpointResolver extends NameResolver {
     followers.clear();
   }
 
-  /** A connection to an old address may be just silent, so gRPC would ask for a new one only after its keep-alive. */
+  /** Polls DNS: an old address may just be silent, and gRPC would resolve again only after its keep-alive fails. */
   private void follow(String endpoint, String host, int port, Listener2 listener) {
     List<InetAddress> found = resolve(host);
     owner.execute(() -> {
@@ -105,7 +108,7 @@ final class EndpointResolver extends NameResolver {
         ResolutionResult.newBuilder().setAddressesOrError(StatusOr.fromValue(groups)).build());
   }
 
-  /** Registered with gRPC once. */
+  /** Creates the resolver for this scheme; {@link EtcdChannel} registers it with gRPC. */
   static final class Provider extends NameResolverProvider {
     private static final int PRIORITY = 5;
 

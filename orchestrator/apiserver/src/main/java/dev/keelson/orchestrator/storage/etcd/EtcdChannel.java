@@ -24,11 +24,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
-/**
- * Connections to all endpoints, used in turn as by etcd's own client. Failing ones are skipped until they work again.
- */
+/** A gRPC channel that uses all endpoints round-robin, like etcd's client, and skips failing ones. Thread-safe. */
 final class EtcdChannel implements AutoCloseable {
-  /** As kube-apiserver: a member that hangs, or a network that drops everything, is noticed by then. */
+  /** kube-apiserver's values. They detect a member that hangs, or a network that drops all packets. */
   private static final Duration KEEPALIVE = Duration.ofSeconds(30);
 
   private static final Duration KEEPALIVE_TIMEOUT = Duration.ofSeconds(10);
@@ -36,7 +34,7 @@ final class EtcdChannel implements AutoCloseable {
   /** An election takes about a second, so a read makes some twenty attempts during one. */
   private static final Wait RETRIES = Wait.forever().every(Duration.ofMillis(50));
 
-  /** How often a read is tried; the deadline of all attempts together is that of one call. */
+  /** The maximum attempts of a read. They all share the deadline of one call. */
   private static final int ATTEMPTS_MAX = 40;
   private static final Duration RECONNECT = Duration.ofSeconds(1);
 
@@ -67,12 +65,12 @@ final class EtcdChannel implements AutoCloseable {
     return new EtcdChannel(channel, callbacks, time);
   }
 
-  /** A call that must not be made twice. */
+  /** Makes a call without retries. */
   <Q, A> A once(MethodDescriptor<Q, A> method, Q request) {
     return ClientCalls.blockingUnaryCall(channel, method, limited(), request);
   }
 
-  /** A call that does no harm when it is made twice. */
+  /** Makes an idempotent call, and retries it after transient errors. */
   <Q, A> A repeatable(MethodDescriptor<Q, A> method, Q request) {
     reconnectSoon();
     CallOptions options = limited();
@@ -88,7 +86,7 @@ final class EtcdChannel implements AutoCloseable {
     }
   }
 
-  /** Left alone, gRPC waits up to two minutes between attempts to connect, also when the store is back. */
+  /** By default, gRPC waits up to two minutes between attempts to connect, also when the store is back. */
   private void reconnectSoon() {
     if (channel.getState(false) != ConnectivityState.TRANSIENT_FAILURE) {
       return;
@@ -100,12 +98,12 @@ final class EtcdChannel implements AutoCloseable {
     }
   }
 
-  /** A stream without an end of its own. */
+  /** Creates a streaming call without a deadline. */
   <Q, A> ClientCall<Q, A> stream(MethodDescriptor<Q, A> method) {
     return channel.newCall(method, CallOptions.DEFAULT.withWaitForReady());
   }
 
-  /** Asks one member; a cluster whose members differ is being updated. */
+  /** Checks the version of only one member; versions differ only during an upgrade. */
   boolean confirmsProgress() {
     String version = repeatable(MaintenanceGrpc.getStatusMethod(), StatusRequest.getDefaultInstance()).getVersion();
     return EtcdVersion.parse(version).map(EtcdVersion::confirmsProgress).orElse(false);

@@ -14,11 +14,11 @@ import java.util.Optional;
  * The addresses and TLS settings of an etcd cluster ({@code --etcd-servers}, {@code --etcd-cafile} and so on).
  *
  * @param urls such as {@code https://10.0.0.1:2379}; at least one, all with or all without TLS
- * @param authority the file with the certificates that servers are checked against; empty = the machine's
- * @param client what this client shows
+ * @param authority the CA file that verifies the servers; empty for the system's CAs
+ * @param client the client certificate, if any
  */
 public record EtcdEndpoints(List<URI> urls, Optional<File> authority, Optional<ClientCertificate> client) {
-  /** Two PEM files. */
+  /** The PEM files of a client certificate and its key. */
   public record ClientCertificate(File chain, File key) {}
 
   private static final int DEFAULT_PORT = 2379;
@@ -33,7 +33,7 @@ public record EtcdEndpoints(List<URI> urls, Optional<File> authority, Optional<C
     }
   }
 
-  /** From URLs, or from plain {@code host:port}. */
+  /** Parses URLs or plain {@code host:port} addresses. */
   public static EtcdEndpoints of(List<String> urls, Optional<File> authority, Optional<ClientCertificate> client) {
     return new EtcdEndpoints(urls.stream().map(EtcdEndpoints::url).toList(), authority, client);
   }
@@ -51,7 +51,6 @@ public record EtcdEndpoints(List<URI> urls, Optional<File> authority, Optional<C
     return "https".equals(url.getScheme());
   }
 
-  /** Where the store listens. */
   public List<InetSocketAddress> addresses() {
     return urls.stream().map(url -> new InetSocketAddress(url.getHost(), port(url))).toList();
   }

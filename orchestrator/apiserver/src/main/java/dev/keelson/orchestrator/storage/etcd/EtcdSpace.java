@@ -12,8 +12,8 @@ import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * The size and the quota of the store, as one member last reported them. A caller that finds them old starts a refresh,
- * and does not wait for it. etcd reports its quota from 3.6 on. Any thread.
+ * Caches the size and quota that one etcd member last reported (the quota from etcd 3.6 on). A caller that finds them
+ * outdated starts a refresh on a new thread, and does not wait for it. Thread-safe.
  */
 final class EtcdSpace {
   private static final Duration AGE_MAX = Duration.ofSeconds(2);

@@ -22,7 +22,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.OptionalLong;
 
-/** An {@link dev.keelson.orchestrator.storage.ObjectStore} in a cluster that speaks etcd's API. */
+/** An {@link ObjectStore} on an external etcd cluster, over gRPC. Thread-safe; calls block. */
 public final class EtcdStore implements ObjectStore {
   /** A key that does not exist: only the revision in the response header is of interest. */
   private static final String REVISION_PROBE = "/registry/health";

@@ -25,7 +25,7 @@ record EtcdVersion(int major, int minor, int patch) implements Comparable<EtcdVe
     return Integer.parseInt(digits);
   }
 
-  /** The versions with etcd #15220 and #17507 fixed, as kube-apiserver draws the line. */
+  /** Whether etcd #15220 and #17507 are fixed, by the same version check as in kube-apiserver. */
   boolean confirmsProgress() {
     boolean fixed34 = compareTo(FIXED_3_4) >= 0 && compareTo(FIRST_3_5) < 0;
     return fixed34 || compareTo(FIXED_3_5) >= 0;

@@ -16,7 +16,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 
-/** A watch with its own stream. The next message is requested when the previous one has been read. */
+/** A watch on its own gRPC stream. gRPC's threads queue one message at a time, and one thread reads them. */
 final class EtcdWatch implements StoreWatch {
   private static final Metadata.Key<String> HAS_LEADER =
       Metadata.Key.of("hasleader", Metadata.ASCII_STRING_MARSHALLER);
@@ -24,7 +24,7 @@ final class EtcdWatch implements StoreWatch {
   private final ClientCall<WatchRequest, WatchResponse> call;
   private final Arrivals arrivals = new Arrivals();
 
-  /** A call takes messages from one thread at a time, and none after it was cancelled. */
+  /** Guards {@code closed} and sending: gRPC allows one sender at a time, and none after a cancel. */
   private final ReentrantLock sending = new ReentrantLock();
 
   private boolean closed;
@@ -85,7 +85,7 @@ final class EtcdWatch implements StoreWatch {
     }
   }
 
-  /** Empty for what only says that the watch has begun. */
+  /** Returns empty for the response that only confirms the watch's creation. */
   private static Optional<StoreChange> change(WatchResponse response) {
     if (response.getCompactRevision() != 0) {
       return Optional.of(new StoreChange.Compacted(response.getCompactRevision()));
@@ -107,7 +107,7 @@ final class EtcdWatch implements StoreWatch {
     record End(Status status) implements Arrival {}
   }
 
-  /** What has come; two at most, as one message is asked for at a time. */
+  /** Queues the received messages. It holds two at most, because only one is requested at a time. */
   private static final class Arrivals extends ClientCall.Listener<WatchResponse> {
     private final LinkedBlockingQueue<Arrival> queue = new LinkedBlockingQueue<>();
 

@@ -1,7 +1,7 @@
 /**
  * Storage in any cluster that speaks etcd's v3 API.
  *
- * <p>Enter at {@link dev.keelson.orchestrator.storage.etcd.EtcdStore}. One gRPC channel with a connection to every
+ * <p>Start at {@link dev.keelson.orchestrator.storage.etcd.EtcdStore}. One gRPC channel with a connection to every
  * endpoint owns all state; calls block the caller's thread.
  *
  * <p>Must not know: the content of objects, Netty.

@@ -19,7 +19,7 @@ public final class Envelope {
     this.message = message;
   }
 
-  /** For data whose key was derived from the seed. */
+  /** Encodes an envelope for data whose key was derived from the seed. */
   public static byte[] encode(byte[] data, WrappedKey seed) {
     return Message.EMPTY.with(DATA, data).with(KEY_ID, seed.keyId()).with(ENCRYPTED_KEY, List.of(seed.ciphertext))
         .with(ANNOTATIONS, seed.annotations).with(KEY_TYPE, SEED).encode();
@@ -43,7 +43,7 @@ public final class Envelope {
     return new WrappedKey(message.bytes(ENCRYPTED_KEY), message.text(KEY_ID), message.entries(ANNOTATIONS));
   }
 
-  /** Otherwise {@link #key} is the AES-GCM key itself, as Kubernetes wrote it before 1.29. */
+  /** Whether {@link #key} is a seed. If not, it is the AES-GCM key itself, as Kubernetes wrote it before 1.29. */
   public boolean hasSeed() {
     return message.integer(KEY_TYPE) == SEED;
   }

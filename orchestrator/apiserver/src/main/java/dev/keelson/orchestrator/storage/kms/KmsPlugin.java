@@ -28,7 +28,7 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** A connection to a KMS v2 plugin. The plugin need not be running yet. Any thread. */
+/** A connection to a KMS v2 plugin. The plugin need not be running yet. Thread-safe; calls block. */
 public final class KmsPlugin implements AutoCloseable {
   public static final String SERVICE = "v2.KeyManagementService";
 
@@ -43,7 +43,7 @@ public final class KmsPlugin implements AutoCloseable {
   /** Measures calls. */
   @FunctionalInterface
   public interface Calls {
-    /** Returns what takes the name of the call's gRPC status when it has ended. */
+    /** Starts measuring a call, and returns a callback for the name of its final gRPC status. */
     Consumer<String> begin(String method);
   }
 
@@ -56,7 +56,7 @@ public final class KmsPlugin implements AutoCloseable {
         .overrideAuthority("localhost").usePlaintext().build();
   }
 
-  /** The ID of the key with which the plugin encrypts now; fails unless the plugin is healthy. */
+  /** Returns the ID of the plugin's current key. Fails unless the plugin is healthy. */
   public String status() throws IOException {
     var response = call("Status", Message.EMPTY);
     if (!VERSIONS.contains(response.text(1))) {
@@ -71,7 +71,7 @@ public final class KmsPlugin implements AutoCloseable {
     return response.text(3);
   }
 
-  /** Has the plugin encrypt a key; {@code uid} identifies the request in its log. */
+  /** Encrypts a key with the plugin; {@code uid} identifies the request in its log. */
   public WrappedKey encrypt(byte[] key, String uid) throws IOException {
     var response = call("Encrypt", Message.EMPTY.with(1, key).with(2, uid));
     var wrapped = new WrappedKey(response.bytes(1), response.text(2), response.entries(3));
@@ -87,7 +87,7 @@ public final class KmsPlugin implements AutoCloseable {
         .with(4, key.annotations)).bytes(1).toByteArray();
   }
 
-  /** One of the three methods, with encoded messages. */
+  /** Returns the descriptor of a KMS method, with its messages as raw bytes. */
   public static MethodDescriptor<byte[], byte[]> method(String name) {
     return MethodDescriptor.newBuilder(new Bytes(), new Bytes()).setType(MethodDescriptor.MethodType.UNARY)
         .setFullMethodName(SERVICE + "/" + name).build();

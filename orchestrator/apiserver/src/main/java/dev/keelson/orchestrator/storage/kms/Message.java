@@ -6,7 +6,7 @@ import com.google.protobuf.UnknownFieldSet;
 import com.google.protobuf.UnknownFieldSet.Field;
 import java.util.List;
 
-/** A protobuf message, by field numbers. The few of KMS v2 have only bytes, texts, one map and one enum. */
+/** A protobuf message, by field number. KMS v2 needs only bytes, strings, one map and one enum. */
 record Message(UnknownFieldSet fields) {
   static final Message EMPTY = new Message(UnknownFieldSet.getDefaultInstance());
 

@@ -20,16 +20,16 @@ public final class WrappedKey {
   WrappedKey(ByteString ciphertext, String keyId, List<ByteString> annotations) {
     this.ciphertext = ciphertext;
     this.keyId = keyId;
-    // Go writes a map in another order each time.
+    // Sorted for equals, because Go serializes a map in random order.
     this.annotations = annotations.stream().sorted(ByteString.unsignedLexicographicalComparator()).toList();
   }
 
-  /** Names the plugin's key that has encrypted this one. */
+  /** Returns the ID of the KMS key that encrypted this one. */
   public String keyId() {
     return keyId;
   }
 
-  /** Empty if it is within the limits of the protocol. */
+  /** Returns the violated limit of the protocol, if any. */
   Optional<String> problem() {
     if (ciphertext.isEmpty() || ciphertext.size() > CIPHERTEXT_BYTES_MAX) {
       return Optional.of("the ciphertext must have 1 to " + CIPHERTEXT_BYTES_MAX + " bytes");
@@ -40,7 +40,7 @@ public final class WrappedKey {
     return Optional.empty();
   }
 
-  /** Only for new keys: this count includes the few bytes that frame each entry. */
+  /** Checks the annotations' size. Use it only for new keys: it also counts framing bytes. */
   Optional<String> annotationProblem() {
     return annotations.stream().mapToLong(ByteString::size).sum() > ANNOTATION_BYTES_MAX
         ? Optional.of("the annotations must not exceed " + ANNOTATION_BYTES_MAX + " bytes") : Optional.empty();

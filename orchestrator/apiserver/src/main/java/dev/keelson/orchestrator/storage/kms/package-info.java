@@ -1,7 +1,7 @@
 /**
  * The client of a KMS v2 plugin, and the envelope in which Kubernetes stores a value with its encrypted key.
  *
- * <p>Enter at {@link dev.keelson.orchestrator.storage.kms.KmsPlugin}, which owns the connection. Calls block.
+ * <p>Start at {@link dev.keelson.orchestrator.storage.kms.KmsPlugin}, which owns the connection. Calls block.
  *
  * <p>Must not know: ciphers, the content of objects.
  */
