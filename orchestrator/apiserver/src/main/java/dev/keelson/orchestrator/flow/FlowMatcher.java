@@ -25,9 +25,9 @@ record FlowMatcher(String name, String uid, int precedence, String level, String
         spec.rules().stream().map(Rule::of).toList());
   }
 
-  boolean takes(User user, RequestInfo request) {
+  boolean matches(User user, RequestInfo request) {
     for (var rule : rules) {
-      if (rule.takes(user, request)) {
+      if (rule.matches(user, request)) {
         return true;
       }
     }
@@ -63,13 +63,13 @@ record FlowMatcher(String name, String uid, int precedence, String level, String
       return ACCOUNT + account.namespace() + ":" + (name.equals(ALL) ? "" : name);
     }
 
-    boolean takes(User user, RequestInfo request) {
-      return isOf(user) && request.target()
-          .map(target -> resources.stream().anyMatch(rule -> rule.takes(request.verb(), target)))
-          .orElseGet(() -> paths.stream().anyMatch(rule -> rule.takes(request)));
+    boolean matches(User user, RequestInfo request) {
+      return hasSubject(user) && request.target()
+          .map(target -> resources.stream().anyMatch(rule -> rule.matches(request.verb(), target)))
+          .orElseGet(() -> paths.stream().anyMatch(rule -> rule.matches(request)));
     }
 
-    private boolean isOf(User user) {
+    private boolean hasSubject(User user) {
       return users.contains(ALL) || users.contains(user.name()) || groups.contains(ALL)
           || (!groups.isEmpty() && !Collections.disjoint(groups, user.groups()))
           || (user.name().startsWith(ACCOUNT)
@@ -85,7 +85,7 @@ record FlowMatcher(String name, String uid, int precedence, String level, String
           rule.clusterScope(), Set.copyOf(rule.namespaces()));
     }
 
-    boolean takes(String verb, RequestInfo.Target target) {
+    boolean matches(String verb, RequestInfo.Target target) {
       return has(verbs, verb) && has(groups, target.version().group()) && has(resources, target.resourceAndSub())
           && (target.namespace().isEmpty() ? cluster : has(namespaces, target.namespace()));
     }
@@ -97,7 +97,7 @@ record FlowMatcher(String name, String uid, int precedence, String level, String
       return new Paths(Set.copyOf(rule.verbs()), Set.copyOf(rule.nonResourceURLs()));
     }
 
-    boolean takes(RequestInfo request) {
+    boolean matches(RequestInfo request) {
       return has(verbs, request.verb()) && (has(paths, request.path()) || paths.stream().anyMatch(path ->
           path.endsWith("/*") && request.path().startsWith(path.substring(0, path.length() - 1))));
     }

@@ -56,7 +56,7 @@ public final class FlowSchemas {
   public Flow of(User user, RequestInfo request) {
     for (var schema : ordered.get()) {
       var level = levels.get(schema.level());
-      if (level != null && schema.takes(user, request)) {
+      if (level != null && schema.matches(user, request)) {
         return schema.flow(user, request, level);
       }
     }

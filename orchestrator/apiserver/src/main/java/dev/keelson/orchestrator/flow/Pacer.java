@@ -28,7 +28,7 @@ public final class Pacer {
   private static final int WEIGHT_MAX = 4;
 
   /** How long another client counts as active. Exceeds the 10 s between node heartbeats in a small cluster. */
-  static final long COMPANY_NANOS = Duration.ofSeconds(15).toNanos();
+  static final long ACTIVE_NANOS = Duration.ofSeconds(15).toNanos();
 
   /** A read uses the CPU throughout. A write takes only one lane, because it mostly waits for the disk. */
   static final int LANES_PER_READ = 4;
@@ -49,8 +49,8 @@ public final class Pacer {
   private final Time time;
   private final int lanes;
   private final SequencedMap<Client, Account> accounts = new LinkedHashMap<>(16, 0.75f, true);
-  private long lastQuietRequest = -COMPANY_NANOS;
-  private long lastNodeRequest = -COMPANY_NANOS;
+  private long lastQuietRequest = -ACTIVE_NANOS;
+  private long lastNodeRequest = -ACTIVE_NANOS;
   private long paced;
   private long rejected;
 
@@ -126,8 +126,8 @@ public final class Pacer {
 
   /** Other clients count if active since this one became busy. Nodes count even before, since they always return. */
   private boolean isPaced(Account account, long now) {
-    return account.busy && (now - lastNodeRequest < COMPANY_NANOS
-        || (lastQuietRequest > account.busySince && now - lastQuietRequest < COMPANY_NANOS));
+    return account.busy && (now - lastNodeRequest < ACTIVE_NANOS
+        || (lastQuietRequest > account.busySince && now - lastQuietRequest < ACTIVE_NANOS));
   }
 
   private void advance(Account account, long now) {

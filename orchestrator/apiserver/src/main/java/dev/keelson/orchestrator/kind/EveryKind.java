@@ -92,7 +92,7 @@ final class EveryKind {
           Strategy.of(DaemonSet.TYPE)
               .create(TemplateGeneration::begin)
               .create(FirstStatus::daemonSet)
-              .update(TemplateGeneration::go)
+              .update(TemplateGeneration::advance)
               .template(set -> set.spec().template()))
           .withStatus()
           .version("apps/v1beta2", Conversion.NONE)
@@ -258,7 +258,7 @@ final class EveryKind {
           NAMES, Tables.PLAIN,
           Strategy.of(CustomResourceDefinition.TYPE)
               .create(StoredVersions::begin)
-              .update((definition, _) -> StoredVersions.go(definition))
+              .update((definition, _) -> StoredVersions.advance(definition))
               .without((definition, _, _) -> Subschemas.dropIgnoredItems(definition))
               .check(DefinitionCheck::errors)),
       kind(APIService.TYPE, ClusterDefaults::apiService, AccessRules.API_SERVICE.withAnyFinalizers(),
@@ -267,7 +267,7 @@ final class EveryKind {
           .withStatus());
 
   /** These kinds are evaluated and returned, not stored. */
-  private static final List<BuiltInKind> QUESTIONS = List.of(
+  private static final List<BuiltInKind> REVIEWS = List.of(
       plain("authentication.k8s.io", "SelfSubjectReview"),
       plain("authentication.k8s.io", "TokenReview"),
       plain("authorization.k8s.io", "LocalSubjectAccessReview"),
@@ -277,7 +277,7 @@ final class EveryKind {
 
   private static final Map<String, BuiltInKind> BY_NAME =
       Stream.of(CoreKinds.ALL, DeviceKinds.ALL, WORKLOADS, POLICY, NETWORK, STORAGE_KINDS, ACCESS, EXTENSIONS,
-              QUESTIONS)
+              REVIEWS)
           .flatMap(List::stream)
           .collect(Collectors.toUnmodifiableMap(kind -> name(kind.group(), kind.kind()), Function.identity()));
 

@@ -9,9 +9,9 @@ import dev.keelson.orchestrator.value.Labels;
 /** Sets the selector of a Job to labels that no other job can have (batch strategy's generateSelector). */
 final class JobSelector {
   private static final String UID = "batch.kubernetes.io/controller-uid";
-  private static final String UID_BEFORE = "controller-uid";
+  private static final String LEGACY_UID = "controller-uid";
   private static final String NAME = "batch.kubernetes.io/job-name";
-  private static final String NAME_BEFORE = "job-name";
+  private static final String LEGACY_NAME = "job-name";
 
   /** Marks Job labels that were defaulted from the template. Such labels also get the generated ones. */
   @SuppressWarnings({"serial", "unchecked"}) // never serialized by Java; deepCopy has ObjectNode's own signature
@@ -44,9 +44,9 @@ final class JobSelector {
     var uid = job.uid();
     var labels = spec.editTemplate().editMetadata().editLabels();
     labels.put(UID, uid);
-    labels.put(UID_BEFORE, uid);
+    labels.put(LEGACY_UID, uid);
     labels.put(NAME, name);
-    labels.put(NAME_BEFORE, name);
+    labels.put(LEGACY_NAME, name);
     var own = job.metadata().labels();
     // Kubernetes labels a Job that has no labels only after validation, so a bad name is no error of these labels.
     if (own.isEmpty() ? Labels.value(name).isEmpty() : own.json() instanceof InheritedLabels) {

@@ -51,10 +51,10 @@ final class ReleaseDefaults {
   private ReleaseDefaults() {}
 
   static void fillIn(Resource resource, ObjectNode object, Release release) {
-    boolean exact = release.atLeast(Release.V1_33);
-    var empty = !exact ? List.<Field>of() : defaultedOnlyIfAbsent(resource.kind(), object)
+    boolean since133 = release.atLeast(Release.V1_33);
+    var empty = !since133 ? List.<Field>of() : defaultedOnlyIfAbsent(resource.kind(), object)
         .filter(field -> field.owner().json().path(field.name()).equals(EMPTY)).toList();
-    var images = exact && !release.has(Feature.IMAGE_VOLUME) ? imagesWithoutPolicy(resource, object)
+    var images = since133 && !release.has(Feature.IMAGE_VOLUME) ? imagesWithoutPolicy(resource, object)
         : List.<ImageVolumeSource>of();
     var view = ApiObject.of(object);
     boolean unlabeled = view.metadata().labels().isEmpty();
@@ -65,22 +65,22 @@ final class ReleaseDefaults {
     images.forEach(ImageVolumeSource::removePullPolicy);
     if (resource.kind().equals("Pod")) {
       PodStrategy.defaults(Pod.of(object), release);
-    } else if (resource.kind().equals("Job") && exact && unlabeled) {
+    } else if (resource.kind().equals("Job") && since133 && unlabeled) {
       JobSelector.markInheritedLabels(Job.of(object));
     } else if (resource.kind().equals("ResourceSlice") && view.metadata().hasCreationTimestamp()) {
       // A client that removes the devices becomes the field manager of the null; the slice's creator does not.
       OffDeviceFeatures.nullDevices(ResourceSlice.of(object), release);
-    } else if (resource.kind().equals("DaemonSet") && exact) {
+    } else if (resource.kind().equals("DaemonSet") && since133) {
       DaemonSet.of(object).spec().updateStrategy().rollingUpdate().toOptional().ifPresent(rolling -> {
         rolling.setMaxUnavailableIfUnset(IntOrString.of(0));
         rolling.setMaxSurgeIfUnset(IntOrString.of(0));
       });
-    } else if (resource.kind().equals("CustomResourceDefinition") && exact) {
+    } else if (resource.kind().equals("CustomResourceDefinition") && since133) {
       var conversion = CustomResourceDefinition.of(object).editSpec().editConversion();
       if (!conversion.webhook().hasClientConfig() && !conversion.webhook().hasConversionReviewVersions()) {
         conversion.removeWebhook();
       }
-    } else if (resource.kind().equals("LimitRange") && exact) {
+    } else if (resource.kind().equals("LimitRange") && since133) {
       LimitRange.of(object).spec().limits().forEach(LimitRangeItem::omitEmpty);
     }
   }

@@ -12,10 +12,10 @@ final class StoredVersions {
     var status = CustomResourceDefinitionStatus.empty();
     status.setNull(CustomResourceDefinitionStatus.CONDITIONS_FIELD);
     status.editAcceptedNames().setPlural("").setKind("");
-    go(definition.setStatus(status));
+    advance(definition.setStatus(status));
   }
 
-  static void go(CustomResourceDefinition definition) {
+  static void advance(CustomResourceDefinition definition) {
     var stored = definition.editStatus().editStoredVersions();
     definition.spec().versions().stream().filter(CustomResourceDefinitionVersion::storage).findFirst()
         .map(CustomResourceDefinitionVersion::name).filter(name -> !stored.contains(name)).ifPresent(stored::add);

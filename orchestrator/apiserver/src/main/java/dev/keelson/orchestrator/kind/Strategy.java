@@ -24,17 +24,17 @@ import java.util.function.Function;
  */
 record Strategy<T extends ApiObject>(
     Function<JsonNode, T> view,
-    Step<T> off,
+    Step<T> dropDisabled,
     BiConsumer<T, User> creation,
     BiConsumer<T, T> change,
-    Languages<T> languages) {
+    Check<T> extraCheck) {
   /** A change that depends on the release. */
   interface Step<T> {
     /** The old object is absent when the object is created. */
     void apply(T object, T old, Release release);
   }
 
-  interface Languages<T> {
+  interface Check<T> {
     List<FieldError> errors(T object, T old, Release release);
   }
 
@@ -57,11 +57,11 @@ record Strategy<T extends ApiObject>(
 
   /** Appends a step for creates that needs the requesting user. */
   Strategy<T> createWithUser(BiConsumer<T, User> step) {
-    return new Strategy<>(view, off, creation.andThen(step), change, languages);
+    return new Strategy<>(view, dropDisabled, creation.andThen(step), change, extraCheck);
   }
 
   Strategy<T> without(Step<T> features) {
-    return new Strategy<>(view, features, creation, change, languages);
+    return new Strategy<>(view, features, creation, change, extraCheck);
   }
 
   /** Drops disabled fields in the pod template, for kinds that have no other gated fields. */
@@ -71,11 +71,11 @@ record Strategy<T extends ApiObject>(
   }
 
   Strategy<T> update(BiConsumer<T, T> restoring) {
-    return new Strategy<>(view, off, creation, restoring, languages);
+    return new Strategy<>(view, dropDisabled, creation, restoring, extraCheck);
   }
 
-  Strategy<T> check(Languages<T> errors) {
-    return new Strategy<>(view, off, creation, change, errors);
+  Strategy<T> check(Check<T> errors) {
+    return new Strategy<>(view, dropDisabled, creation, change, errors);
   }
 
   void prepareCreate(ObjectNode object, User user, Release release) {
@@ -89,10 +89,10 @@ record Strategy<T extends ApiObject>(
   }
 
   void dropOffFeatures(ObjectNode object, JsonNode old, Release release) {
-    off.apply(view.apply(object), view.apply(old), release);
+    dropDisabled.apply(view.apply(object), view.apply(old), release);
   }
 
   List<FieldError> errors(ObjectNode object, JsonNode old, Release release) {
-    return languages.errors(view.apply(object), view.apply(old), release);
+    return extraCheck.errors(view.apply(object), view.apply(old), release);
   }
 }

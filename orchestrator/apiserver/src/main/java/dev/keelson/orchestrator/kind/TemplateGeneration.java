@@ -25,7 +25,7 @@ final class TemplateGeneration {
   }
 
   /** Increments the generation if the template changed, ignoring the client's value. */
-  static void go(DaemonSet daemons, DaemonSet old) {
+  static void advance(DaemonSet daemons, DaemonSet old) {
     var before = old.metadata().annotations().getOrDefault(ANNOTATION, "1");
     put(daemons, isChanged(daemons, old) ? next(before) : before);
   }

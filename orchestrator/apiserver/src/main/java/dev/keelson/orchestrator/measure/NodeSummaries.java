@@ -33,20 +33,20 @@ public final class NodeSummaries {
   private static final Duration SLOW = Duration.ofSeconds(1);
 
   /** The first backoff is short: after a single timeout, the node is more likely busy than down. */
-  private static final Duration FIRST_SILENCE = Duration.ofSeconds(2);
+  private static final Duration FIRST_BACKOFF = Duration.ofSeconds(2);
 
-  private static final Duration SILENCE = Duration.ofSeconds(30);
+  private static final Duration BACKOFF = Duration.ofSeconds(30);
 
   /** How long the last metrics are still served for a node that times out. */
   private static final Duration KEPT = Duration.ofMinutes(1);
 
-  private static final int AT_ONCE_MAX = 32;
+  private static final int CONCURRENT_MAX = 32;
 
   private final Agents agents;
   private final InstantSource clock;
   private final Map<String, Sample> known = new ConcurrentHashMap<>();
-  private final Map<String, Instant> silentUntil = new ConcurrentHashMap<>();
-  private final Semaphore places = new Semaphore(AT_ONCE_MAX);
+  private final Map<String, Instant> skippedUntil = new ConcurrentHashMap<>();
+  private final Semaphore slots = new Semaphore(CONCURRENT_MAX);
 
   /** Fetches a node's summary. */
   @FunctionalInterface
@@ -70,19 +70,19 @@ public final class NodeSummaries {
   /** Returns the samples by node name. */
   Map<String, Sample> of(Collection<String> nodes) {
     known.values().removeIf(summary -> !summary.read().plus(KEPT).isAfter(clock.instant()));
-    silentUntil.values().removeIf(end -> !end.plus(KEPT).isAfter(clock.instant()));
-    var asked = new HashMap<String, Future<Sample>>();
+    skippedUntil.values().removeIf(end -> !end.plus(KEPT).isAfter(clock.instant()));
+    var fetches = new HashMap<String, Future<Sample>>();
     for (var node : nodes) {
-      var _ = asked.computeIfAbsent(node, _ -> Threads.submit("metrics of " + node, () -> summary(node)));
+      var _ = fetches.computeIfAbsent(node, _ -> Threads.submit("metrics of " + node, () -> summary(node)));
     }
     var all = new HashMap<String, Sample>();
-    asked.forEach((node, task) -> {
+    fetches.forEach((node, task) -> {
       try {
         all.put(node, task.get());
-      } catch (ExecutionException silent) {
-        LOG.debug("Failed to fetch the metrics of node {}", node, silent);
+      } catch (ExecutionException failed) {
+        LOG.debug("Failed to fetch the metrics of node {}", node, failed);
         var last = known.get(node);
-        if (last != null && silentUntil.containsKey(node)) {
+        if (last != null && skippedUntil.containsKey(node)) {
           all.put(node, last);
         }
       } catch (InterruptedException ending) {
@@ -101,30 +101,30 @@ public final class NodeSummaries {
     if (there != null && isFresh(there)) {
       return there;
     }
-    places.acquire();
+    slots.acquire();
     var begun = clock.instant();
     try {
-      if (silentUntil.getOrDefault(node, Instant.MIN).isAfter(begun)) {
+      if (skippedUntil.getOrDefault(node, Instant.MIN).isAfter(begun)) {
         throw new IOException("skipped because a recent request to the node failed");
       }
       var summary = read(Summary.of(JSON.readTree(agents.summary(node))));
       known.put(node, summary);
-      silentUntil.remove(node);
+      skippedUntil.remove(node);
       return summary;
-    } catch (IOException silent) {
+    } catch (IOException failed) {
       var now = clock.instant();
       if (now.isAfter(begun.plus(SLOW))) {
-        boolean isFirst = !silentUntil.containsKey(node);
-        silentUntil.put(node, now.plus(isFirst ? FIRST_SILENCE : SILENCE));
+        boolean isFirst = !skippedUntil.containsKey(node);
+        skippedUntil.put(node, now.plus(isFirst ? FIRST_BACKOFF : BACKOFF));
         if (isFirst) {
-          LOG.warn("Failed to fetch the metrics of node {}: {}", node, Causes.ofConnection(silent));
+          LOG.warn("Failed to fetch the metrics of node {}: {}", node, Causes.ofConnection(failed));
         }
       }
-      throw silent;
+      throw failed;
     } catch (Refusal refused) {
       throw new IOException(refused.text(), refused);
     } finally {
-      places.release();
+      slots.release();
     }
   }
 

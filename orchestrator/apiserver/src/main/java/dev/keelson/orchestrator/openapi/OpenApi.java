@@ -21,16 +21,16 @@ public final class OpenApi {
   private static final String JSON = "application/json";
 
   private final Supplier<Registry> registry;
-  private final Supplier<List<AggregatedDocument>> neighbours;
+  private final Supplier<List<AggregatedDocument>> aggregated;
   private final Schema schema;
   private final byte[] descriptions;
   private final Fingerprint fingerprint;
   private final Map<String, Page> pages = new ConcurrentHashMap<>();
 
   private OpenApi(
-      Supplier<Registry> registry, Supplier<List<AggregatedDocument>> neighbours, Schema schema, byte[] descriptions) {
+      Supplier<Registry> registry, Supplier<List<AggregatedDocument>> aggregated, Schema schema, byte[] descriptions) {
     this.registry = registry;
-    this.neighbours = neighbours;
+    this.aggregated = aggregated;
     this.schema = schema;
     this.descriptions = descriptions;
     this.fingerprint = new Fingerprint(schema.table(), descriptions, Enumerations.read());
@@ -39,20 +39,20 @@ public final class OpenApi {
   /**
    * Reads the descriptions that are part of the program.
    *
-   * @param neighbours the documents of aggregated servers
+   * @param aggregated the documents of aggregated servers
    */
-  public static OpenApi of(Supplier<Registry> registry, Supplier<List<AggregatedDocument>> neighbours, Schema schema) {
-    return new OpenApi(registry, neighbours, schema, Descriptions.read());
+  public static OpenApi of(Supplier<Registry> registry, Supplier<List<AggregatedDocument>> aggregated, Schema schema) {
+    return new OpenApi(registry, aggregated, schema, Descriptions.read());
   }
 
   /** Returns the documents for the resources of another registry. */
   public OpenApi withRegistry(Supplier<Registry> other) {
-    return new OpenApi(other, neighbours, schema, descriptions);
+    return new OpenApi(other, aggregated, schema, descriptions);
   }
 
   /** Returns {@code /openapi/v3}, the index of the documents. */
   public Page v3Index() {
-    return page("v3", JSON, all(), beside(), out -> out.write(index()));
+    return page("v3", JSON, all(), aggregatedHashes(), out -> out.write(index()));
   }
 
   /**
@@ -67,12 +67,12 @@ public final class OpenApi {
 
   /** Returns {@code /openapi/v2} as JSON. */
   public Page v2() {
-    return page("v2", JSON, all(), beside(), out -> JsonDocument.write(v2Document(), Dialect.V2, out));
+    return page("v2", JSON, all(), aggregatedHashes(), out -> JsonDocument.write(v2Document(), Dialect.V2, out));
   }
 
   /** Returns {@code /openapi/v2} as protobuf, the only form that kubectl asks for. */
   public Page v2Protobuf() {
-    return page("v2.pb", PROTOBUF, all(), beside(), out -> Gnostic.write(v2Document(), out));
+    return page("v2.pb", PROTOBUF, all(), aggregatedHashes(), out -> Gnostic.write(v2Document(), out));
   }
 
   private Page v3Page(GroupVersion version) {
@@ -82,12 +82,12 @@ public final class OpenApi {
   }
 
   private Document v2Document() {
-    return new V2Document(schema, Descriptions.of(descriptions)).of(all(), neighbours.get());
+    return new V2Document(schema, Descriptions.of(descriptions)).of(all(), aggregated.get());
   }
 
   /** Returns a text that changes whenever the document of an aggregated server does. */
-  private String beside() {
-    return neighbours.get().stream().map(each -> each.version() + each.hash() + each.v2().digest())
+  private String aggregatedHashes() {
+    return aggregated.get().stream().map(each -> each.version() + each.hash() + each.v2().digest())
         .collect(Collectors.joining());
   }
 
@@ -100,7 +100,7 @@ public final class OpenApi {
       paths.putObject(version.path())
           .put("serverRelativeURL", "/openapi/v3/" + version.path() + "?hash=" + hash);
     }
-    for (var each : neighbours.get()) {
+    for (var each : aggregated.get()) {
       if (!each.hash().isEmpty()) {
         paths.putObject(each.version().path())
             .put("serverRelativeURL", "/openapi/v3/" + each.version().path() + "?hash=" + each.hash());

@@ -64,7 +64,7 @@ public final class Page {
 
   private static byte[] compress(Body body) {
     var compressed = new ByteArrayOutputStream();
-    try (var out = new Quick(compressed)) {
+    try (var out = new FastGzip(compressed)) {
       body.write(out);
     } catch (IOException impossible) {
       throw new UncheckedIOException(impossible);
@@ -73,8 +73,8 @@ public final class Page {
   }
 
   /** The fastest level: its output is a third larger, and takes a third of the time. */
-  private static final class Quick extends GZIPOutputStream {
-    Quick(OutputStream out) throws IOException {
+  private static final class FastGzip extends GZIPOutputStream {
+    FastGzip(OutputStream out) throws IOException {
       super(out, PIECE_BYTES);
       def.setLevel(Deflater.BEST_SPEED);
     }

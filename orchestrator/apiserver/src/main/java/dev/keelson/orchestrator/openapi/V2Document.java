@@ -24,22 +24,22 @@ final class V2Document {
   }
 
   /** Includes the documents of aggregated servers. Definitions of the same name are assumed equal. */
-  Document of(Collection<Resource> resources, List<AggregatedDocument> neighbours) {
+  Document of(Collection<Resource> resources, List<AggregatedDocument> aggregated) {
     var head = NODES.objectNode().put("swagger", "2.0");
     head.set("info", NODES.objectNode().put("title", "Kubernetes").put("version", "unversioned"));
     var own = resources.stream().flatMap(resource -> resourcePaths.of(resource).stream()
         .map(entry -> Map.entry(entry.path(), path(entry, V3Document.patches(resource)))));
-    var others = neighbours.stream().flatMap(each -> members(each, "paths"));
+    var others = aggregated.stream().flatMap(each -> members(each, "paths"));
     return new Document(head, Stream.concat(own, others).iterator(), () -> {
       var all = schemas.all();
-      neighbours.stream().flatMap(each -> members(each, "definitions"))
+      aggregated.stream().flatMap(each -> members(each, "definitions"))
           .forEach(schema -> all.putIfAbsent(schema.getKey(), schema::getValue));
       return all;
     });
   }
 
-  private static Stream<Entry<String, ObjectNode>> members(AggregatedDocument neighbour, String part) {
-    return neighbour.v2().read().path(part).propertyStream()
+  private static Stream<Entry<String, ObjectNode>> members(AggregatedDocument document, String part) {
+    return document.v2().read().path(part).propertyStream()
         .flatMap(member -> member.getValue() instanceof ObjectNode value
             ? Stream.of(Map.entry(member.getKey(), value)) : Stream.of());
   }

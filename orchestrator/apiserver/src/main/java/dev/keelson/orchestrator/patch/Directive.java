@@ -33,7 +33,7 @@ final class Directive {
     return member.substring(directive.length() + 1);
   }
 
-  static boolean standsIn(JsonNode item) {
+  static boolean hasPatchDirective(JsonNode item) {
     return item.has(PATCH);
   }
 
@@ -59,7 +59,7 @@ final class Directive {
   private static boolean clean(JsonNode data, boolean dropNulls) {
     switch (data) {
       case ObjectNode object -> {
-        if (standsIn(object)) {
+        if (hasPatchDirective(object)) {
           return false;
         }
         object.properties().removeIf(member -> (dropNulls && member.getValue().isNull())

@@ -68,7 +68,7 @@ record Items(String key) {
     }
     var next = 0;
     for (var item : patch) {
-      if (Directive.standsIn(item)) {
+      if (Directive.hasPatchDirective(item)) {
         continue;
       }
       var identity = identity(item);

@@ -63,7 +63,7 @@ final class ListMerge {
     var deleted = new HashSet<String>();
     var replace = false;
     for (var change : patch) {
-      if (!Directive.standsIn(change)) {
+      if (!Directive.hasPatchDirective(change)) {
         changes.add(change);
         continue;
       }

@@ -47,7 +47,7 @@ public final class Dialer implements Connector {
   private static final Duration TUNNEL_MAX = Duration.ofSeconds(15);
 
   /** How often an expiring certificate that the operator has not replaced is checked again. */
-  private static final Duration KNOWN_MIN = Duration.ofHours(1);
+  private static final Duration RECHECK_INTERVAL = Duration.ofHours(1);
 
   private final AddressPolicy addressPolicy;
   private final NodeTunnels tunnels;
@@ -56,10 +56,10 @@ public final class Dialer implements Connector {
   private final List<X509Certificate> authorities;
   private final Supplier<List<X509Certificate>> clusterAuthorities;
   private final SSLContext anonymous;
-  private final AtomicReference<Known> known;
+  private final AtomicReference<Contexts> contexts;
 
   /** TLS contexts with this server's client certificate, and when that must be renewed. */
-  private record Known(SSLContext tls, SSLContext verifying, List<X509Certificate> cluster, Instant since,
+  private record Contexts(SSLContext tls, SSLContext verifying, List<X509Certificate> cluster, Instant since,
       Instant until) {}
 
   /**
@@ -79,27 +79,27 @@ public final class Dialer implements Connector {
     this.tunnels = tunnels;
     this.clock = clock;
     this.anonymous = tls(Optional.empty(), List.of());
-    this.known = new AtomicReference<>(introduced());
+    this.contexts = new AtomicReference<>(newContexts());
   }
 
-  private Known introduced() {
+  private Contexts newContexts() {
     var now = clock.instant();
     var cluster = clusterAuthorities.get();
     var identity = identities.get();
     var until = identity
         .map(own -> own.certificate().getNotAfter().toInstant().minus(PkiLimits.RENEWAL_BEFORE)).orElse(Instant.MAX);
-    var soon = now.plus(KNOWN_MIN);
-    return new Known(
+    var soon = now.plus(RECHECK_INTERVAL);
+    return new Contexts(
         tls(identity, authorities), tls(identity, cluster), cluster, now, until.isBefore(soon) ? soon : until);
   }
 
   private SSLContext forAgent(Backend backend) {
-    var last = known.get();
+    var last = contexts.get();
     var now = clock.instant();
     if (now.isBefore(last.since()) || now.isAfter(last.until()) || !last.cluster().equals(clusterAuthorities.get())) {
-      known.set(introduced());
+      contexts.set(newContexts());
     }
-    return backend.verifiable() && authorities.isEmpty() ? known.get().verifying() : known.get().tls();
+    return backend.verifiable() && authorities.isEmpty() ? contexts.get().verifying() : contexts.get().tls();
   }
 
   private static SSLContext tls(Optional<Identity> own, List<X509Certificate> authorities) {

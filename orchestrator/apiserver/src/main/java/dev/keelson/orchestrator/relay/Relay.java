@@ -39,18 +39,18 @@ public final class Relay {
    * Request headers that are not forwarded: hop-by-hop headers (RFC 9110, 7.6.1), those that this server has already
    * handled, and credentials.
    */
-  private static final Set<String> KEPT_BACK = Set.of("connection", "keep-alive", "proxy-connection", "te", "trailer",
+  private static final Set<String> DROPPED = Set.of("connection", "keep-alive", "proxy-connection", "te", "trailer",
       "transfer-encoding", "upgrade", "host", "content-length", "expect", "authorization",
       "impersonate-user", "impersonate-group", "impersonate-uid", BearerToken.PROTOCOLS);
 
   /** Response headers that this server sets itself. */
-  private static final Set<String> OURS = Set.of("connection", "keep-alive", "proxy-connection", "trailer",
+  private static final Set<String> OWN_HEADERS = Set.of("connection", "keep-alive", "proxy-connection", "trailer",
       "transfer-encoding", "upgrade", "content-length", "content-type", "date", "audit-id", "cache-control",
       "x-kubernetes-pf-flowschema-uid", "x-kubernetes-pf-prioritylevel-uid");
 
   private final Connector dialer;
   private final boolean sandboxed;
-  private final Function<User, List<Header>> introduction;
+  private final Function<User, List<Header>> identityHeaders;
   private final Predicate<String> reserved;
 
   public Relay(Connector dialer, boolean sandboxed) {
@@ -65,10 +65,10 @@ public final class Relay {
    * @param reserved matches the names of such headers, which are dropped if a client sends them
    */
   public Relay(
-      Connector dialer, boolean sandboxed, Function<User, List<Header>> introduction, Predicate<String> reserved) {
+      Connector dialer, boolean sandboxed, Function<User, List<Header>> identityHeaders, Predicate<String> reserved) {
     this.dialer = dialer;
     this.sandboxed = sandboxed;
-    this.introduction = introduction;
+    this.identityHeaders = identityHeaders;
     this.reserved = reserved;
   }
 
@@ -79,7 +79,7 @@ public final class Relay {
    */
   public byte[] read(Destination destination, User reader, Duration limit) throws IOException {
     try (var backend = dialer.open(destination.backend(), limit); var _ = backend.within(limit)) {
-      var headers = new ArrayList<>(introduction.apply(reader));
+      var headers = new ArrayList<>(identityHeaders.apply(reader));
       headers.add(new Header("Connection", "close"));
       headers.add(new Header("Accept", "application/json"));
       var head = backend.send("GET", destination.target(), headers, new byte[0]);
@@ -129,10 +129,10 @@ public final class Relay {
       return;
     }
     var links = links(call, destination);
-    if (isSentToItsRoot(call, links)) {
+    if (redirectToRoot(call, links)) {
       return;
     }
-    var headers = introduced(call);
+    var headers = requestHeaders(call);
     headers.add(new Header("Connection", "close"));
     if (links.isNeeded()) {
       headers.removeIf(header -> header.name().equalsIgnoreCase("accept-encoding"));
@@ -155,7 +155,7 @@ public final class Relay {
     if (!wantsUpgrade(http) || !http.canUpgrade()) {
       throw Refusals.badRequest("Upgrade request required");
     }
-    var headers = introduced(call);
+    var headers = requestHeaders(call);
     headers.add(new Header("Connection", "Upgrade"));
     http.header("upgrade").ifPresent(protocol -> headers.add(new Header("Upgrade", protocol)));
     try (var backend = dialer.open(destination.backend())) {
@@ -165,8 +165,8 @@ public final class Relay {
       } else {
         answer(call, head, backend, "");
       }
-    } catch (DialException nobody) {
-      throw new Refusal(Reason.UNKNOWN, "error dialing backend: " + nobody.getMessage());
+    } catch (DialException unreachable) {
+      throw new Refusal(Reason.UNKNOWN, "error dialing backend: " + unreachable.getMessage());
     } catch (IOException broken) {
       throw new Refusal(Reason.UNKNOWN, "error sending request: " + broken.getMessage());
     }
@@ -176,10 +176,10 @@ public final class Relay {
     return http.headers("connection").stream().anyMatch(value -> value.toLowerCase(Locale.ROOT).contains("upgrade"));
   }
 
-  private List<Header> introduced(ApiCall call) {
+  private List<Header> requestHeaders(ApiCall call) {
     var headers = passedOn(call.http());
     headers.removeIf(header -> reserved.test(header.name()));
-    headers.addAll(introduction.apply(call.user()));
+    headers.addAll(identityHeaders.apply(call.user()));
     if (AuditContext.current().records(AuditLevel.METADATA) && call.http().header("audit-id").isEmpty()) {
       headers.add(new Header("Audit-ID", call.auditId())); // so that an aggregated server's events have the same ID
     }
@@ -189,8 +189,8 @@ public final class Relay {
   static List<Header> passedOn(HttpCall http) {
     var headers = new ArrayList<Header>();
     for (var name : http.headerNames()) {
-      var small = name.toLowerCase(Locale.ROOT);
-      if (!KEPT_BACK.contains(small) && !small.startsWith("impersonate-extra-")) {
+      var lowerCase = name.toLowerCase(Locale.ROOT);
+      if (!DROPPED.contains(lowerCase) && !lowerCase.startsWith("impersonate-extra-")) {
         http.headers(name).forEach(value -> headers.add(new Header(name, value)));
       }
     }
@@ -239,7 +239,7 @@ public final class Relay {
    * Redirects a request for the bare proxy prefix to the path with a slash, as Kubernetes does, because relative links
    * resolve against the last slash. Returns whether it did.
    */
-  private static boolean isSentToItsRoot(ApiCall call, LinkRewriter links) {
+  private static boolean redirectToRoot(ApiCall call, LinkRewriter links) {
     var target = call.http().target();
     boolean reads = call.http().method().equals("GET") || call.http().method().equals("HEAD");
     if (!reads || !links.isNeeded() || target.startsWith(links.prefix() + "/")) {
@@ -269,7 +269,7 @@ public final class Relay {
       var name = header.name().toLowerCase(Locale.ROOT);
       if (name.equals("location")) {
         responseHeaders.add(new Header(header.name(), links.isNeeded() ? links.link(header.value()) : header.value()));
-      } else if (!OURS.contains(name) && !name.startsWith("access-control-")) {
+      } else if (!OWN_HEADERS.contains(name) && !name.startsWith("access-control-")) {
         responseHeaders.add(header);
       }
     }

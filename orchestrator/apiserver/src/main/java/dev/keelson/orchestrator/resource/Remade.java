@@ -8,22 +8,22 @@ import java.util.function.Supplier;
  * it twice.
  */
 public final class Remade<T> implements Supplier<T> {
-  private final Supplier<T> maker;
-  private volatile SoftReference<T> kept = new SoftReference<>(null);
+  private final Supplier<T> compute;
+  private volatile SoftReference<T> cached = new SoftReference<>(null);
 
-  /** {@code maker} must return an equal value each time. */
-  public Remade(Supplier<T> maker) {
-    this.maker = maker;
+  /** {@code compute} must return an equal value each time. */
+  public Remade(Supplier<T> compute) {
+    this.compute = compute;
   }
 
   @Override
   public T get() {
-    var known = kept.get();
+    var known = cached.get();
     if (known != null) {
       return known;
     }
-    var made = maker.get();
-    kept = new SoftReference<>(made);
-    return made;
+    var computed = compute.get();
+    cached = new SoftReference<>(computed);
+    return computed;
   }
 }

@@ -42,29 +42,29 @@ public final class Reviews {
    * @param namespace the request's namespace; empty for cluster scope
    * @throws dev.keelson.orchestrator.status.Refusal 400 or 422 if the review is invalid
    */
-  public void answer(String kind, User asker, String namespace, ObjectNode review, Release release) {
+  public void answer(String kind, User caller, String namespace, ObjectNode review, Release release) {
     switch (kind) {
       case "SelfSubjectAccessReview", "SubjectAccessReview", "LocalSubjectAccessReview" -> {
         var access = SubjectAccessReview.of(review); // it has all fields of the other two
         AccessReviewRules.check(kind, namespace, access, release);
-        access(access, kind.startsWith("Self") ? asker : Question.user(access));
+        access(access, kind.startsWith("Self") ? caller : ReviewSpecs.user(access));
       }
-      case "SelfSubjectRulesReview" -> rules(SelfSubjectRulesReview.of(review), asker);
+      case "SelfSubjectRulesReview" -> rules(SelfSubjectRulesReview.of(review), caller);
       case "SelfSubjectReview" -> SelfSubjectReview.of(review).setMetadata(ObjectMeta.empty())
-          .setStatus(SelfSubjectReviewStatus.empty().setUserInfo(Answer.user(asker)));
+          .setStatus(SelfSubjectReviewStatus.empty().setUserInfo(ReviewStatuses.user(caller)));
       case "TokenReview" -> token(TokenReview.of(review));
       default -> throw Refusals.noSuchResource();
     }
   }
 
   private void access(SubjectAccessReview review, User user) {
-    Attributes attributes = Question.attributes(review, user);
+    Attributes attributes = ReviewSpecs.attributes(review, user);
     var decision = authorizer.decide(attributes);
     var errors = new ArrayList<String>();
     if (!decision.error().isEmpty()) {
       errors.add(decision.error());
     }
-    errors.addAll(Question.ignoredSelectors(review));
+    errors.addAll(ReviewSpecs.ignoredSelectors(review));
     review.setStatus(SubjectAccessReviewStatus.empty().setAllowed(decision.isAllowed()).setReason(decision.reason())
         .setDenied(decision.isDenied()).setEvaluationError(String.join("; ", errors)).omitEmpty());
   }
@@ -75,7 +75,7 @@ public final class Reviews {
       throw Refusals.badRequest("no namespace on request");
     }
     review.setMetadata(ObjectMeta.empty()).setSpec(SelfSubjectRulesReviewSpec.empty())
-        .setStatus(Answer.rules(authorizer.rules(user, namespace)));
+        .setStatus(ReviewStatuses.rules(authorizer.rules(user, namespace)));
   }
 
   private void token(TokenReview review) {
@@ -99,7 +99,7 @@ public final class Reviews {
       status.setUser(UserInfo.empty()).setError("invalid bearer token");
       return;
     }
-    status.setAuthenticated(true).setUser(Answer.user(found.get().user()));
+    status.setAuthenticated(true).setUser(ReviewStatuses.user(found.get().user()));
     if (!found.get().audiences().isEmpty()) {
       status.setAudiences(found.get().audiences());
     }

@@ -52,7 +52,7 @@ public final class ApiServer implements AutoCloseable {
   /** The limit on concurrent in-process requests: under a third of the default write limit. Others wait in order. */
   private static final int LOCAL_IN_FLIGHT_MAX = 64;
 
-  private final Semaphore localPlaces = new Semaphore(LOCAL_IN_FLIGHT_MAX, true);
+  private final Semaphore localSlots = new Semaphore(LOCAL_IN_FLIGHT_MAX, true);
   private final HttpServer server;
   private final ApiHandler handler;
   private final Tls tls;
@@ -180,7 +180,7 @@ public final class ApiServer implements AutoCloseable {
 
   /** Returns the in-process transport that {@link #client} uses. */
   public Transport transport(User user) {
-    return wiring.metered(new LocalTransport(localPlaces, handler, user));
+    return wiring.metered(new LocalTransport(localSlots, handler, user));
   }
 
   /**

@@ -35,7 +35,7 @@ final class Deadlines implements AutoCloseable {
   boolean run(ApiCall call, Runnable request) {
     var alarm = new Alarm(call, Thread.currentThread());
     long nanos = limit(call).toNanos();
-    var ending = timer.scheduleWithFixedDelay(alarm::ring, nanos, nanos, TimeUnit.NANOSECONDS);
+    var ending = timer.scheduleWithFixedDelay(alarm::fire, nanos, nanos, TimeUnit.NANOSECONDS);
     try {
       request.run();
     } catch (RuntimeException answered) {
@@ -67,15 +67,15 @@ final class Deadlines implements AutoCloseable {
     private final ApiCall call;
     private final Thread thread;
     private boolean stopped;
-    private boolean rung;
+    private boolean fired;
 
     Alarm(ApiCall call, Thread thread) {
       this.call = call;
       this.thread = thread;
     }
 
-    synchronized void ring() {
-      if (stopped || rung) {
+    synchronized void fire() {
+      if (stopped || fired) {
         return;
       }
       if (call.status() != 0) {
@@ -84,7 +84,7 @@ final class Deadlines implements AutoCloseable {
       }
       try {
         call.refuse(Refusals.timeout("Timeout: request did not complete within the allotted timeout", 0));
-        rung = true;
+        fired = true;
         thread.interrupt();
       } catch (IllegalStateException answered) {
         call.hurry();
@@ -94,10 +94,10 @@ final class Deadlines implements AutoCloseable {
     /** Returns whether the timeout has fired, and if so clears the interrupt. Call it on the request's thread. */
     synchronized boolean stop() {
       stopped = true;
-      if (rung) {
+      if (fired) {
         var _ = Thread.interrupted();
       }
-      return rung;
+      return fired;
     }
   }
 

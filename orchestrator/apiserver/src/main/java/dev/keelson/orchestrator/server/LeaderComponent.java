@@ -9,10 +9,10 @@ import java.util.Optional;
 /** The status of a component that uses leader election: healthy while its lease in kube-system is held. */
 record LeaderComponent(String name, String lease, Lookup lookup, InstantSource clock) {
   Component component() {
-    return new Component(name, this::complaint);
+    return new Component(name, this::problem);
   }
 
-  private Optional<String> complaint() {
+  private Optional<String> problem() {
     return lookup.find(Lease.TYPE, "kube-system", lease)
         .filter(this::isHeld)
         .map(_ -> Optional.<String>empty())

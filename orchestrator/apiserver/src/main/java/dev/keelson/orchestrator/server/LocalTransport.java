@@ -23,14 +23,14 @@ final class LocalTransport implements Transport {
   /** Leader election does not wait behind the controllers' work. */
   private static final String LEADER_LEASES = "/apis/coordination.k8s.io/v1/namespaces/kube-system/leases/kube-";
 
-  private final Semaphore places;
+  private final Semaphore slots;
   private final ApiHandler handler;
   private final User user;
   private final String program;
 
-  /** All transports of a process share the slots in {@code places}. */
-  LocalTransport(Semaphore places, ApiHandler handler, User user) {
-    this.places = places;
+  /** All transports of a process share the slots in {@code slots}. */
+  LocalTransport(Semaphore slots, ApiHandler handler, User user) {
+    this.slots = slots;
     this.handler = handler;
     this.user = user;
     this.program = program(user.name());
@@ -52,11 +52,11 @@ final class LocalTransport implements Transport {
       return body.answer(call.status().getNow(0));
     }
     try {
-      places.acquire();
+      slots.acquire();
       try {
         handler.serve(call, user);
       } finally {
-        places.release();
+        slots.release();
       }
     } catch (InterruptedException ending) {
       throw interrupted(ending);

@@ -294,7 +294,7 @@ final class Wiring {
         .after(new DeviceTaintTimes(clock), new DeviceAccess(lookup, access.authorizer(), settings.runtime().release()))
         .with(new ParameterAccess(lookup, permission))
         .with(new RoleEscalation(new Escalation(access.roles(), access.authorizer())));
-    var knowledge = new Knowledge(schema, kinds, new FieldAccounts(clock, kinds.release(), extensions.converter()),
+    var knowledge = new Knowledge(schema, kinds, new FieldOwnership(clock, kinds.release(), extensions.converter()),
         admission, new ServiceClaims(allocator, kinds.release()), lookup);
     var credentials = new Credentials(access.issuer(random), access.reviews(),
         access(), relay, agents);

@@ -20,7 +20,7 @@ final class Limits {
   static final int TOTAL_MAX = 5_000;
 
   /** How long a request waits for the store to confirm a session that this server has seen before. */
-  static final Duration STORE_PATIENCE = Duration.ofSeconds(1);
+  static final Duration LOOKUP_TIMEOUT = Duration.ofSeconds(1);
 
   /** The limit on concurrent lookups of known sessions. They precede flow control, and are slow in an outage. */
   static final int KNOWN_LOOKUPS_MAX = 256;

@@ -85,7 +85,7 @@ final class Sessions {
         result.completeExceptionally(outage);
       }
     });
-    return result.completeOnTimeout(false, Limits.STORE_PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
+    return result.completeOnTimeout(false, Limits.LOOKUP_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
   }
 
   /** Removes the lookup from {@link #pending} before it completes, so that the client's next request reads again. */

@@ -22,7 +22,7 @@ public final class StoreRefusals {
       "etcdserver: request is too large", "code = RESOURCE_EXHAUSTED", "etcdserver: permission denied", ATTACHMENT);
 
   /** The prefix of etcd's own error messages. */
-  private static final String SPOKEN = "etcdserver: ";
+  private static final String ETCD_PREFIX = "etcdserver: ";
 
   private StoreRefusals() {}
 
@@ -48,7 +48,7 @@ public final class StoreRefusals {
   public static boolean isTransient(Status status) {
     String text = String.valueOf(status.getDescription());
     // A connection that breaks during a call is also reported as UNKNOWN.
-    boolean broken = status.getCode() == Status.Code.UNKNOWN && !text.startsWith(SPOKEN);
+    boolean broken = status.getCode() == Status.Code.UNKNOWN && !text.startsWith(ETCD_PREFIX);
     return status.getCode() == Status.Code.UNAVAILABLE || broken || text.equals(TOO_MANY);
   }
 
@@ -68,8 +68,8 @@ public final class StoreRefusals {
       return new Refusal(Reason.TIMEOUT,
           "Timeout: request did not complete within requested timeout - context deadline exceeded", Details.NONE);
     }
-    boolean spoken = text.startsWith(SPOKEN);
+    boolean fromEtcd = text.startsWith(ETCD_PREFIX);
     return new Refusal(Reason.UNKNOWN,
-        spoken ? text : "rpc error: code = " + status.getCode() + " desc = " + text, Details.NONE);
+        fromEtcd ? text : "rpc error: code = " + status.getCode() + " desc = " + text, Details.NONE);
   }
 }

@@ -25,7 +25,7 @@ public final class PodBinding {
     var name = pod.name();
     var node = binding.target().name();
     var assigned = pod.shallowCopy().setMetadata(pod.metadata().shallowCopy());
-    named(assigned, binding);
+    copyPreconditions(assigned, binding);
     if (!assigned.metadata().equals(pod.metadata())) {
       return assigned; // the failed precondition is reported first
     }
@@ -51,12 +51,12 @@ public final class PodBinding {
       metadata.setLabels(metadata.labels()).editLabels().putAll(binding.metadata().labels());
     }
     var status = pod.status().copy();
-    scheduled(status, now);
+    markScheduled(status, now);
     return assigned.setStatus(status);
   }
 
   /** Copies the binding's UID and resourceVersion, so that the update rejects a pod that has changed since. */
-  private static void named(Pod assigned, Binding binding) {
+  private static void copyPreconditions(Pod assigned, Binding binding) {
     if (!binding.uid().isEmpty()) {
       assigned.metadata().setUid(binding.uid());
     }
@@ -80,7 +80,7 @@ public final class PodBinding {
     }
   }
 
-  private static void scheduled(PodStatus status, String now) {
+  private static void markScheduled(PodStatus status, String now) {
     var known = status.condition(CONDITION).orElse(PodCondition.ABSENT);
     var condition = PodCondition.empty().setType(CONDITION).setStatus("True");
     condition.setNull(PodCondition.LAST_PROBE_TIME_FIELD);

@@ -18,10 +18,10 @@ import java.util.Optional;
 /** Checks whether disruption budgets allow deleting a pod (registry/core/pod's EvictionREST). */
 public final class PodEviction {
   /** No Retry-After: clients would retry silently, which helps only if waiting is enough. */
-  private static final int NOT_BY_ITSELF = 0;
+  private static final int NO_RETRY_AFTER = 0;
 
   /** The time that the disruption controller needs to process a budget. */
-  private static final int SOON_SECONDS = 10;
+  private static final int RETRY_SECONDS = 10;
 
   private PodEviction() {}
 
@@ -65,11 +65,11 @@ public final class PodEviction {
     var status = budget.status();
     var name = budget.name();
     if (status.observedGeneration() < budget.metadata().generation()) {
-      throw refused("The disruption budget %s is still being processed by the server.".formatted(name), SOON_SECONDS);
+      throw refused("The disruption budget %s is still being processed by the server.".formatted(name), RETRY_SECONDS);
     }
     if (status.disruptionsAllowed() <= 0) {
       throw refused("The disruption budget %s needs %d healthy pods and has %d currently".formatted(
-          name, status.desiredHealthy(), status.currentHealthy()), NOT_BY_ITSELF);
+          name, status.desiredHealthy(), status.currentHealthy()), NO_RETRY_AFTER);
     }
     var charged = budget.copy();
     var counts = charged.editStatus();

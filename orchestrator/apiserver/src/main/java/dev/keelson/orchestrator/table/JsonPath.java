@@ -130,13 +130,13 @@ final class JsonPath {
     var found = List.of(object);
     for (var step : steps) {
       var next = new ArrayList<JsonNode>();
-      found.forEach(node -> go(step, node, next));
+      found.forEach(node -> follow(step, node, next));
       found = next;
     }
     return found;
   }
 
-  private static void go(Step step, JsonNode node, List<JsonNode> next) {
+  private static void follow(Step step, JsonNode node, List<JsonNode> next) {
     switch (step) {
       case Step.Name(var name) -> addIfThere(node.path(name), next);
       case Step.Index(var index) -> addIfThere(node.path(index < 0 ? node.size() + index : index), next);

@@ -28,11 +28,11 @@ final class PodState {
 
   static PodState of(Pod pod) {
     var state = new PodState(pod);
-    state.look();
+    state.compute();
     return state;
   }
 
-  private void look() {
+  private void compute() {
     for (var condition : pod.status().conditions()) {
       if (condition.type().equals("PodScheduled") && condition.reason().equals("SchedulingGated")) {
         reason = "SchedulingGated";
@@ -45,9 +45,9 @@ final class PodState {
         total++;
       }
     }
-    var starting = initial();
-    if (!starting || pod.status().isTrue("Initialized")) {
-      regular();
+    var initializing = processInitContainers();
+    if (!initializing || pod.status().isTrue("Initialized")) {
+      processContainers();
     }
     if (pod.isDeleting()) {
       deleted();
@@ -55,7 +55,7 @@ final class PodState {
   }
 
   /** Processes the init containers, and returns whether one of them is still pending. */
-  private boolean initial() {
+  private boolean processInitContainers() {
     var position = 0;
     for (var status : pod.status().initContainerStatuses()) {
       count(status);
@@ -99,7 +99,7 @@ final class PodState {
     return signal != 0 ? "Signal:" + signal : "ExitCode:" + terminated.exitCode();
   }
 
-  private void regular() {
+  private void processContainers() {
     restarts = sidecarRestarts;
     lastRestart = lastSidecarRestart;
     var running = false;

@@ -50,8 +50,8 @@ public final class Creation {
       try {
         return store(write, objects, object);
       } catch (Refusal refusal) {
-        boolean drawn = Metadata.name(desired).isEmpty();
-        if (!drawn || refusal.reason() != Reason.ALREADY_EXISTS || tried == NAMES_TRIED_MAX) {
+        boolean generated = Metadata.name(desired).isEmpty();
+        if (!generated || refusal.reason() != Reason.ALREADY_EXISTS || tried == NAMES_TRIED_MAX) {
           throw refusal;
         }
       }

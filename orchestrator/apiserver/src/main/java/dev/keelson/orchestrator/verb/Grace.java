@@ -23,21 +23,21 @@ final class Grace {
       return 0;
     }
     var pod = Pod.of(old);
-    boolean nobodyEndsIt = pod.spec().nodeName().isEmpty() || PodPhases.isEnded(pod);
-    if (nobodyEndsIt) {
+    boolean nothingToStop = pod.spec().nodeName().isEmpty() || PodPhases.isEnded(pod);
+    if (nothingToStop) {
       return 0;
     }
-    return sensible(asked.orElse(pod.spec().terminationGracePeriodSeconds().orElse(DEFAULT_SECONDS)));
+    return clamped(asked.orElse(pod.spec().terminationGracePeriodSeconds().orElse(DEFAULT_SECONDS)));
   }
 
-  private static long sensible(long seconds) {
+  private static long clamped(long seconds) {
     return seconds < 0 ? 1 : Math.min(seconds, SECONDS_MAX);
   }
 
   /** A repeated delete can only shorten the grace period, and only with an explicit value. */
   static void shorten(ObjectMeta metadata, Optional<Long> asked) {
     long before = metadata.deletionGracePeriodSeconds().orElse(0);
-    long seconds = asked.map(Grace::sensible).orElse(before);
+    long seconds = asked.map(Grace::clamped).orElse(before);
     if (seconds < before) {
       var end = Instant.parse(metadata.deletionTimestampText());
       metadata.setDeletionTimestampText(end.minusSeconds(before - seconds).toString());

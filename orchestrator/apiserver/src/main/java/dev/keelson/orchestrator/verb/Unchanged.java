@@ -19,7 +19,7 @@ final class Unchanged {
   private Unchanged() {}
 
   static boolean is(StructShape shape, ObjectNode object, ObjectNode old) {
-    return same(shape, withoutAccount(object), withoutAccount(old))
+    return same(shape, withoutManagedFields(object), withoutManagedFields(old))
         && sameManagers(ApiObject.of(object).metadata().managedFields(), ApiObject.of(old).metadata().managedFields());
   }
 
@@ -73,7 +73,7 @@ final class Unchanged {
   }
 
   /** Copies shallowly, because this runs for every update and objects can be large. */
-  private static ObjectNode withoutAccount(ObjectNode object) {
+  private static ObjectNode withoutManagedFields(ObjectNode object) {
     var rest = Metadata.shallowCopy(object);
     ApiObject.of(rest).metadata().removeManagedFields();
     return rest;

@@ -23,7 +23,7 @@ import java.util.Set;
 /** Executes an update or any kind of patch, and retries it after conflicts. Thread-safe. */
 public final class Update {
   /** The subresources that skip the kind's update strategy and leave the generation alone. */
-  private static final Set<String> APART = Set.of("status", "finalize", "binding");
+  private static final Set<String> WITHOUT_STRATEGY = Set.of("status", "finalize", "binding");
 
   /** The resources whose specs Kubernetes compares, for the generation, before it drops disabled fields. */
   private static final Set<String> COMPARED_FIRST =
@@ -189,25 +189,25 @@ public final class Update {
     var resource = write.resource();
     var subresource = write.subject().subresource();
     var object = Split.workingCopy(resource, subresource, desired.object());
-    boolean exact = kinds.release().atLeast(Release.V1_33);
-    if (exact && !resource.isCustom()) {
+    boolean since133 = kinds.release().atLeast(Release.V1_33);
+    if (since133 && !resource.isCustom()) {
       keepEmptyLists(object, old);
     }
     restrictAndAccount(write, desired, object, old);
     var review = write.review(Operation.UPDATE, Optional.of(object), Optional.of(old));
-    var emptyField = mutate(review, exact ? EmptyFields.find(resource, desired, old) : Optional.empty());
+    var emptyField = mutate(review, since133 ? EmptyFields.find(resource, desired, old) : Optional.empty());
     Split.restoreOtherParts(resource, subresource, object, old);
     if (!subresource.isEmpty()) {
       kinds.prepareSubresource(resource, subresource, object, old, creation::now);
     }
-    if (!APART.contains(subresource)) {
+    if (!WITHOUT_STRATEGY.contains(subresource)) {
       boolean changed = COMPARED_FIRST.contains(resource.qualified()) && isNewGeneration(resource, object, old);
       kinds.prepareUpdate(resource, object, old);
       if (countsGenerations(resource) && (changed || isNewGeneration(resource, object, old))) {
         ApiObject.of(object).editMetadata().setGeneration(Metadata.generation(old) + 1);
       }
     }
-    var immutable = exact ? UpdateChecks.exposeSystemFields(write, desired.object(), object, old)
+    var immutable = since133 ? UpdateChecks.exposeSystemFields(write, desired.object(), object, old)
         : List.<FieldError>of();
     var validating = kinds.validating(write.subject().requested(), resource);
     var checked = emptyField.map(pointer -> EmptyFields.exposed(object, pointer)).orElse(object);
@@ -246,12 +246,12 @@ public final class Update {
   /** Discards what the write may not change, and records the manager of the rest. */
   private void restrictAndAccount(Write write, Desired desired, ObjectNode object, ObjectNode old) {
     var subresource = write.subject().subresource();
-    boolean exact = kinds.release().atLeast(Release.V1_33);
-    boolean ownersLast = exact && desired.patched() && subresource.isEmpty();
-    if (exact && !ownersLast) {
+    boolean since133 = kinds.release().atLeast(Release.V1_33);
+    boolean ownersLast = since133 && desired.patched() && subresource.isEmpty();
+    if (since133 && !ownersLast) {
       OwnerReferences.deduplicate(object, desired.patched(), write.warnings());
     }
-    boolean early = exact && WritableMetadata.managesDiscarded(write.resource(), subresource);
+    boolean early = since133 && WritableMetadata.managesDiscarded(write.resource(), subresource);
     if (!desired.accounted() && early) {
       write.account(kinds, ownership, Optional.of(old), object);
     }

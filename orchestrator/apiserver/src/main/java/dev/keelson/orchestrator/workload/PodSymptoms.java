@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 /** Diagnoses a pod. */
 final class PodSymptoms {
   /** Pulling an image, passing a first probe and stopping may each take this long. */
-  private static final Duration PATIENCE = Duration.ofMinutes(2);
+  private static final Duration GRACE = Duration.ofMinutes(2);
   /** A container that keeps crashing is Ready for a moment after each restart. */
   private static final Duration STABLE_AFTER = Duration.ofMinutes(1);
   private static final int CRASH_LOOP_RESTARTS = 2;
@@ -28,7 +28,7 @@ final class PodSymptoms {
     var created = pod.metadata().creationTimestampText();
     if (pod.isDeleting()) {
       return Optional.of(Symptom.failing("Terminating", "Its node or a finalizer has not finished the deletion.")
-          .after(pod.metadata().deletionTimestampText(), PATIENCE));
+          .after(pod.metadata().deletionTimestampText(), GRACE));
     }
     return switch (status.phase()) {
       case SUCCEEDED -> Optional.empty();
@@ -41,13 +41,13 @@ final class PodSymptoms {
           .or(() -> ofContainers(status))
           .or(() -> Optional.of(Symptom.failing("Pending", pod.spec().nodeName().isEmpty()
               ? "No scheduler has assigned it to a node." : "Its containers have not started.")
-              .after(created, PATIENCE)));
+              .after(created, GRACE)));
     };
   }
 
   private static Symptom notReady(PodCondition condition) {
     return Symptom.failing("NotReady", condition.message())
-        .after(condition.lastTransitionTimeText(), PATIENCE);
+        .after(condition.lastTransitionTimeText(), GRACE);
   }
 
   private static Symptom unscheduled(PodCondition condition) {

@@ -22,8 +22,8 @@ record Symptom(String reason, String message, Instant failsAt, Instant expiresAt
     return new Symptom(reason, message, Instant.MAX, Instant.MAX);
   }
 
-  Symptom after(String time, Duration patience) {
-    return new Symptom(reason, message, instant(time).plus(patience), expiresAt);
+  Symptom after(String time, Duration grace) {
+    return new Symptom(reason, message, instant(time).plus(grace), expiresAt);
   }
 
   Symptom until(String time, Duration shown) {

@@ -154,7 +154,7 @@ final class PacerTest {
   @Test
   void pacing_ends_when_the_others_have_gone() {
     becomePaced();
-    long end = time.nanos() + Pacer.COMPANY_NANOS;
+    long end = time.nanos() + Pacer.ACTIVE_NANOS;
     while (time.nanos() < end) {
       assertEquals(1, pacer.pacedClients().size());
       becomeBusy();

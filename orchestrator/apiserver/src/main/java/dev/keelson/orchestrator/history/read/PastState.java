@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 /** Reconstructs the objects at a past time from the current ones and the changes. Used by one request's thread. */
 final class PastState {
   /** A deletion explains more than the edits before it, and a person's edit more than a controller's. */
-  private static final Comparator<Entry> MOST_TELLING_FIRST = Comparator
+  private static final Comparator<Entry> BEST_EXPLANATION_FIRST = Comparator
       .comparing((Entry entry) -> !Changes.deletes(entry))
       .thenComparing(entry -> !Changes.deletes(entry) && !Changes.isByPerson(entry))
       .thenComparing(Changes.OLDEST_FIRST);
@@ -23,7 +23,7 @@ final class PastState {
   private final Map<ObjectName, Summary> current = new HashMap<>();
   private final Map<ObjectName, Entry> before = new HashMap<>();
   private final Map<ObjectName, Entry> after = new HashMap<>();
-  private final Map<ObjectName, Entry> telling = new HashMap<>();
+  private final Map<ObjectName, Entry> explanations = new HashMap<>();
 
   PastState(long millis, int currentMax) {
     this.millis = millis;
@@ -42,7 +42,7 @@ final class PastState {
       before.merge(entry.key().object(), entry, (one, other) -> isEarlier(one, other) ? other : one);
     } else {
       after.merge(entry.key().object(), entry, (one, other) -> isEarlier(one, other) ? one : other);
-      telling.merge(entry.key().object(), entry, BinaryOperator.minBy(MOST_TELLING_FIRST));
+      explanations.merge(entry.key().object(), entry, BinaryOperator.minBy(BEST_EXPLANATION_FIRST));
     }
   }
 
@@ -58,7 +58,7 @@ final class PastState {
 
   /** Returns the later change that best explains why the object differs now. */
   Optional<Version> next(ObjectName object) {
-    return Optional.ofNullable(telling.get(object)).map(Version::of);
+    return Optional.ofNullable(explanations.get(object)).map(Version::of);
   }
 
   private Optional<Version> version(ObjectName object) {

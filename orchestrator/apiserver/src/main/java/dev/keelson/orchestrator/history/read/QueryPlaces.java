@@ -15,11 +15,11 @@ final class QueryPlaces {
   private static final int QUERIES_MAX = 4;
 
   private final Semaphore places = new Semaphore(QUERIES_MAX, true);
-  private final Map<String, Line> lines = new ConcurrentHashMap<>();
+  private final Map<String, UserQueue> queues = new ConcurrentHashMap<>();
   private final Duration waitMax;
 
   /** One user's semaphore, and the number of that user's running or waiting queries. */
-  private record Line(Semaphore turn, int queries) {}
+  private record UserQueue(Semaphore turn, int queries) {}
 
   /** The timeout applies twice: to the wait for the user's previous query, and to the wait for a free slot. */
   QueryPlaces(Duration waitMax) {
@@ -28,13 +28,13 @@ final class QueryPlaces {
 
   /** Throws a refusal if the wait is too long. */
   <T> T run(String user, Supplier<T> query) {
-    var line = requireNonNull(lines.merge(user, new Line(new Semaphore(1, true), 1),
-        (known, _) -> new Line(known.turn(), known.queries() + 1)));
+    var queue = requireNonNull(queues.merge(user, new UserQueue(new Semaphore(1, true), 1),
+        (known, _) -> new UserQueue(known.turn(), known.queries() + 1)));
     try {
-      return holding(line.turn(), () -> holding(places, query));
+      return holding(queue.turn(), () -> holding(places, query));
     } finally {
-      lines.computeIfPresent(user,
-          (_, known) -> known.queries() == 1 ? null : new Line(known.turn(), known.queries() - 1));
+      queues.computeIfPresent(user,
+          (_, known) -> known.queries() == 1 ? null : new UserQueue(known.turn(), known.queries() - 1));
     }
   }
 

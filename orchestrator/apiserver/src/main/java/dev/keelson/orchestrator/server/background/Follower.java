@@ -53,7 +53,7 @@ public final class Follower implements AutoCloseable {
   private final Observer observer;
   private final Map<String, Entry> known = new HashMap<>();
   /** Keys of objects that the observer failed to process. */
-  private final Set<String> owed = new HashSet<>();
+  private final Set<String> failedKeys = new HashSet<>();
   private int retries;
   private final CompletableFuture<Void> synced = new CompletableFuture<>();
   private final Worker worker;
@@ -160,28 +160,28 @@ public final class Follower implements AutoCloseable {
     for (var entry : listing.items()) {
       gone.remove(entry.key());
       var before = known.put(entry.key(), entry);
-      if (before == null || before.revision() != entry.revision() || owed.contains(entry.key())) {
+      if (before == null || before.revision() != entry.revision() || failedKeys.contains(entry.key())) {
         put(entry);
       }
     }
     gone.forEach(key -> forget(key));
-    var _ = takes(all.prefix(), observer::listed);
+    var _ = deliver(all.prefix(), observer::listed);
     synced.complete(null);
     return listing.revision();
   }
 
   private void put(Entry entry) {
-    if (takes(entry.key(), () -> observer.put(observer.tree(entry)))) {
-      owed.remove(entry.key());
+    if (deliver(entry.key(), () -> observer.put(observer.tree(entry)))) {
+      failedKeys.remove(entry.key());
     } else {
-      owed.add(entry.key());
+      failedKeys.add(entry.key());
     }
   }
 
   /** A failure with one object must not keep the observer from processing other and later objects. */
-  private static boolean takes(String key, Runnable news) {
+  private static boolean deliver(String key, Runnable notification) {
     try {
-      news.run();
+      notification.run();
       return true;
     } catch (RuntimeException failed) {
       LOG.warn("Failed to process a change of {}", key, failed);
@@ -190,21 +190,21 @@ public final class Follower implements AutoCloseable {
   }
 
   private void forget(String key) {
-    owed.remove(key);
+    failedKeys.remove(key);
     var entry = known.remove(key);
     if (entry != null) {
-      var _ = takes(key, () -> observer.remove(observer.tree(entry)));
+      var _ = deliver(key, () -> observer.remove(observer.tree(entry)));
     }
   }
 
   /** Watches from the revision. Returns early if the observer failed on an object, so that the next list retries it. */
   private void follow(long revision) throws InterruptedException {
-    boolean complete = owed.isEmpty();
+    boolean complete = failedKeys.isEmpty();
     try (var watch = cache.watch(new WatchQuery(new Start.After(revision), timeout(), false), all)) {
       watching = Optional.of(watch);
       for (var items = watch.next(); !items.isEmpty(); items = watch.next()) {
         items.forEach(this::notifyListener);
-        if (complete && !owed.isEmpty()) {
+        if (complete && !failedKeys.isEmpty()) {
           return;
         }
       }
@@ -212,8 +212,8 @@ public final class Follower implements AutoCloseable {
   }
 
   private Duration timeout() {
-    retries = owed.isEmpty() ? 0 : retries + 1;
-    return owed.isEmpty() ? WATCH_TIME : RETRY.after(retries);
+    retries = failedKeys.isEmpty() ? 0 : retries + 1;
+    return failedKeys.isEmpty() ? WATCH_TIME : RETRY.after(retries);
   }
 
   private void notifyListener(WatchItem item) {

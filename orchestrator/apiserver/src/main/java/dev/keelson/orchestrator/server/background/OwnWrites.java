@@ -42,14 +42,14 @@ public final class OwnWrites implements ClusterObjects {
   @Override
   public boolean create(String group, String plural, ObjectNode object) {
     var served = served(group, plural);
-    return happens(Reason.ALREADY_EXISTS, () -> pipelines.creation()
+    return succeeds(Reason.ALREADY_EXISTS, () -> pipelines.creation()
         .create(write(served, object), served.objects(), object, false));
   }
 
   @Override
   public boolean replace(String group, String plural, ObjectNode object) {
     var served = served(group, plural);
-    return happens(Reason.CONFLICT, () -> pipelines.update().update(write(served, object), served.objects(),
+    return succeeds(Reason.CONFLICT, () -> pipelines.update().update(write(served, object), served.objects(),
         _ -> new Desired(object, false), served.resource().has(Trait.UPSERT) ? Upsert.ALWAYS : Upsert.NEVER));
   }
 
@@ -70,17 +70,17 @@ public final class OwnWrites implements ClusterObjects {
     var options = new DeleteRequest(
         false, Optional.empty(), Optional.empty(), Optional.of(Metadata.uid(object)), Optional.empty(),
         object.objectNode());
-    happens(Reason.NOT_FOUND, () -> {
+    succeeds(Reason.NOT_FOUND, () -> {
       var _ = pipelines.deletion().delete(write(served, object), served.objects(), options);
     });
   }
 
-  private static boolean happens(Reason otherwise, Runnable write) {
+  private static boolean succeeds(Reason tolerated, Runnable write) {
     try {
       write.run();
       return true;
     } catch (Refusal refusal) {
-      if (refusal.reason() == otherwise) {
+      if (refusal.reason() == tolerated) {
         return false;
       }
       throw refusal;

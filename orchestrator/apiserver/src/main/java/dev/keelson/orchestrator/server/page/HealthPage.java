@@ -22,7 +22,7 @@ public final class HealthPage implements Page {
   /** Tests whether a component is healthy; may block briefly. */
   @FunctionalInterface
   public interface Probe {
-    boolean isWell();
+    boolean isHealthy();
   }
 
   public HealthPage(String path, List<Check> checks) {
@@ -46,7 +46,7 @@ public final class HealthPage implements Page {
         "[STABLE] Result of a health check: 1 if it passes, else 0.", () -> {
           var results = new LinkedHashMap<Map<String, String>, Double>();
           pages.forEach(page -> page.checks.forEach(check -> results.put(
-              Map.of("name", check.name(), "type", page.path.substring(1)), check.probe().isWell() ? 1.0 : 0.0)));
+              Map.of("name", check.name(), "type", page.path.substring(1)), check.probe().isHealthy() ? 1.0 : 0.0)));
           return results;
         })));
     return call -> call.replyBytes(200, Registry.CONTENT_TYPE, registry.page());
@@ -55,7 +55,7 @@ public final class HealthPage implements Page {
   private static void one(ApiCall call, Optional<Check> check) {
     if (check.isEmpty()) {
       Pages.unknown(call);
-    } else if (check.get().probe().isWell()) {
+    } else if (check.get().probe().isHealthy()) {
       text(call, 200, "ok");
     } else {
       text(call, 500, "internal server error: " + check.get().name() + " failed: reason withheld\n");
@@ -65,19 +65,19 @@ public final class HealthPage implements Page {
   private void all(ApiCall call) {
     var excluded = call.query().all("exclude");
     var report = new StringBuilder();
-    boolean well = true;
+    boolean healthy = true;
     for (var check : checks) {
       if (excluded.contains(check.name())) {
         report.append("[+]").append(check.name()).append(" excluded: ok\n");
-      } else if (check.probe().isWell()) {
+      } else if (check.probe().isHealthy()) {
         report.append("[+]").append(check.name()).append(" ok\n");
       } else {
-        well = false;
+        healthy = false;
         report.append("[-]").append(check.name()).append(" failed: reason withheld\n");
       }
     }
     var kind = path.substring(1);
-    if (!well) {
+    if (!healthy) {
       text(call, 500, report + kind + " check failed\n");
     } else {
       text(call, 200, call.query().has("verbose") ? report + kind + " check passed\n" : "ok");

@@ -16,7 +16,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** Maintains managedFields with {@link ManagedFields}, ignoring the fields that a write cannot change. Thread-safe. */
-final class FieldAccounts implements Ownership {
+final class FieldOwnership implements Ownership {
   private static final FieldSet SPEC = FieldSet.names("spec");
   private static final FieldSet STATUS = FieldSet.names("status");
   private static final FieldSet SPEC_AND_DELETION = SPEC.union(FieldSet.names("metadata", "deletionTimestamp"));
@@ -28,7 +28,7 @@ final class FieldAccounts implements Ownership {
   private final Converter converter;
   private final Map<Set<String>, FieldSet> unwritable = new ConcurrentHashMap<>();
 
-  FieldAccounts(InstantSource clock, Release release, Converter converter) {
+  FieldOwnership(InstantSource clock, Release release, Converter converter) {
     this.fields = new ManagedFields(clock, release);
     this.release = release;
     this.converter = converter;
@@ -77,7 +77,8 @@ final class FieldAccounts implements Ownership {
     if (subresource.equals("status") && resource.qualified().equals("pods")) {
       ignored = SPEC_AND_DELETION;
     }
-    return ignored.union(unwritable.computeIfAbsent(WritableMetadata.of(resource, subresource), FieldAccounts::others));
+    var writable = WritableMetadata.of(resource, subresource);
+    return ignored.union(unwritable.computeIfAbsent(writable, FieldOwnership::others));
   }
 
   private static FieldSet others(Set<String> writable) {

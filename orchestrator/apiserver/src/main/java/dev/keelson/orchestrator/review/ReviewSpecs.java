@@ -17,8 +17,8 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /** Reads the spec of a review. */
-final class Question {
-  private Question() {}
+final class ReviewSpecs {
+  private ReviewSpecs() {}
 
   static User user(SubjectAccessReview review) {
     var spec = review.spec();

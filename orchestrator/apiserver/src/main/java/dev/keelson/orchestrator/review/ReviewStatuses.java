@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.TreeMap;
 
 /** Writes the status of a review. */
-final class Answer {
-  private Answer() {}
+final class ReviewStatuses {
+  private ReviewStatuses() {}
 
   static UserInfo user(User user) {
     var info = UserInfo.empty().setUsername(user.name());
