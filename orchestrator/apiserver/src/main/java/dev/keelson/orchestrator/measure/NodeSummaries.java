@@ -20,32 +20,35 @@ import java.util.concurrent.Semaphore;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Reads the resource usage from the nodes' agents, many at the same time. Nodes that do not respond are left out. */
+/**
+ * Fetches and caches the resource usage of nodes from their agents. Nodes that do not respond are left out.
+ * Thread-safe; each fetch runs on a thread of its own.
+ */
 public final class NodeSummaries {
   private static final Logger LOG = LoggerFactory.getLogger(NodeSummaries.class);
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final Duration FRESH = Duration.ofSeconds(10);
 
-  /** Waiting for a node that does not respond takes seconds, so it is skipped for a while after that. */
+  /** After a fetch that fails more slowly than this, the node is skipped for a while. */
   private static final Duration SLOW = Duration.ofSeconds(1);
 
-  /** After a single timeout, the node is more likely busy than down. */
-  private static final Duration FIRST_SILENCE = Duration.ofSeconds(2);
+  /** The first backoff is short: after a single timeout, the node is more likely busy than down. */
+  private static final Duration FIRST_BACKOFF = Duration.ofSeconds(2);
 
-  private static final Duration SILENCE = Duration.ofSeconds(30);
+  private static final Duration BACKOFF = Duration.ofSeconds(30);
 
-  /** For so long, the last metrics stand in for those of a node that times out. */
+  /** How long the last metrics are still served for a node that times out. */
   private static final Duration KEPT = Duration.ofMinutes(1);
 
-  private static final int AT_ONCE_MAX = 32;
+  private static final int CONCURRENT_MAX = 32;
 
   private final Agents agents;
   private final InstantSource clock;
   private final Map<String, Sample> known = new ConcurrentHashMap<>();
-  private final Map<String, Instant> silentUntil = new ConcurrentHashMap<>();
-  private final Semaphore places = new Semaphore(AT_ONCE_MAX);
+  private final Map<String, Instant> skippedUntil = new ConcurrentHashMap<>();
+  private final Semaphore slots = new Semaphore(CONCURRENT_MAX);
 
-  /** How a node's summary is read. */
+  /** Fetches a node's summary. */
   @FunctionalInterface
   public interface Agents {
     /** Reads {@code /stats/summary} from a node's agent, with a short timeout. */
@@ -55,7 +58,7 @@ public final class NodeSummaries {
   /**
    * The resource usage that a node has reported.
    *
-   * @param pods what containers use, by namespace and name of their pod and their own name
+   * @param pods the usage of containers, by the pod's "namespace/name" and then by container name
    */
   record Sample(Instant read, String time, Usage node, Map<String, Map<String, Usage>> pods) {}
 
@@ -64,22 +67,22 @@ public final class NodeSummaries {
     this.clock = clock;
   }
 
-  /** By the nodes' names. */
+  /** Returns the samples by node name. */
   Map<String, Sample> of(Collection<String> nodes) {
     known.values().removeIf(summary -> !summary.read().plus(KEPT).isAfter(clock.instant()));
-    silentUntil.values().removeIf(end -> !end.plus(KEPT).isAfter(clock.instant()));
-    var asked = new HashMap<String, Future<Sample>>();
+    skippedUntil.values().removeIf(end -> !end.plus(KEPT).isAfter(clock.instant()));
+    var fetches = new HashMap<String, Future<Sample>>();
     for (var node : nodes) {
-      var _ = asked.computeIfAbsent(node, _ -> Threads.submit("metrics of " + node, () -> summary(node)));
+      var _ = fetches.computeIfAbsent(node, _ -> Threads.submit("metrics of " + node, () -> summary(node)));
     }
     var all = new HashMap<String, Sample>();
-    asked.forEach((node, task) -> {
+    fetches.forEach((node, task) -> {
       try {
         all.put(node, task.get());
-      } catch (ExecutionException silent) {
-        LOG.debug("Failed to fetch the metrics of node {}", node, silent);
+      } catch (ExecutionException failed) {
+        LOG.debug("Failed to fetch the metrics of node {}", node, failed);
         var last = known.get(node);
-        if (last != null && silentUntil.containsKey(node)) {
+        if (last != null && skippedUntil.containsKey(node)) {
           all.put(node, last);
         }
       } catch (InterruptedException ending) {
@@ -98,30 +101,30 @@ public final class NodeSummaries {
     if (there != null && isFresh(there)) {
       return there;
     }
-    places.acquire();
+    slots.acquire();
     var begun = clock.instant();
     try {
-      if (silentUntil.getOrDefault(node, Instant.MIN).isAfter(begun)) {
+      if (skippedUntil.getOrDefault(node, Instant.MIN).isAfter(begun)) {
         throw new IOException("skipped because a recent request to the node failed");
       }
       var summary = read(Summary.of(JSON.readTree(agents.summary(node))));
       known.put(node, summary);
-      silentUntil.remove(node);
+      skippedUntil.remove(node);
       return summary;
-    } catch (IOException silent) {
+    } catch (IOException failed) {
       var now = clock.instant();
       if (now.isAfter(begun.plus(SLOW))) {
-        boolean isFirst = !silentUntil.containsKey(node);
-        silentUntil.put(node, now.plus(isFirst ? FIRST_SILENCE : SILENCE));
+        boolean isFirst = !skippedUntil.containsKey(node);
+        skippedUntil.put(node, now.plus(isFirst ? FIRST_BACKOFF : BACKOFF));
         if (isFirst) {
-          LOG.warn("Failed to fetch the metrics of node {}: {}", node, Causes.ofConnection(silent));
+          LOG.warn("Failed to fetch the metrics of node {}: {}", node, Causes.ofConnection(failed));
         }
       }
-      throw silent;
+      throw failed;
     } catch (Refusal refused) {
       throw new IOException(refused.text(), refused);
     } finally {
-      places.release();
+      slots.release();
     }
   }
 

@@ -35,7 +35,7 @@ import javax.net.ssl.TrustManager;
 /**
  * Connects to nodes, pods and services if {@link AddressPolicy} allows it. Only the nodes' agents get a client
  * certificate of this server. An agent's certificate is verified if its Node says that the cluster has signed it, and
- * always with {@code --kubelet-certificate-authority}. The same holds inside a node's tunnel.
+ * always with {@code --kubelet-certificate-authority}. The same holds inside a node's tunnel. Thread-safe.
  */
 public final class Dialer implements Connector {
   private static final Duration CONNECT_MAX = Duration.ofSeconds(30);
@@ -47,7 +47,7 @@ public final class Dialer implements Connector {
   private static final Duration TUNNEL_MAX = Duration.ofSeconds(15);
 
   /** How often an expiring certificate that the operator has not replaced is checked again. */
-  private static final Duration KNOWN_MIN = Duration.ofHours(1);
+  private static final Duration RECHECK_INTERVAL = Duration.ofHours(1);
 
   private final AddressPolicy addressPolicy;
   private final NodeTunnels tunnels;
@@ -56,16 +56,18 @@ public final class Dialer implements Connector {
   private final List<X509Certificate> authorities;
   private final Supplier<List<X509Certificate>> clusterAuthorities;
   private final SSLContext anonymous;
-  private final AtomicReference<Known> known;
+  private final AtomicReference<Contexts> contexts;
 
   /** TLS contexts with this server's client certificate, and when that must be renewed. */
-  private record Known(SSLContext tls, SSLContext verifying, List<X509Certificate> cluster, Instant since,
+  private record Contexts(SSLContext tls, SSLContext verifying, List<X509Certificate> cluster, Instant since,
       Instant until) {}
 
   /**
+   * Creates a dialer.
+   *
    * @param identities creates the client certificate for agents; empty if the CA's key is not available
    * @param authorities the CAs of agents' certificates; empty unless the operator has set them
-   * @param clusterAuthorities the CAs of verifiable agents' certificates otherwise
+   * @param clusterAuthorities the CAs that verify agents if {@code authorities} is empty
    */
   public Dialer(Supplier<Optional<Identity>> identities, List<X509Certificate> authorities,
       Supplier<List<X509Certificate>> clusterAuthorities, AddressPolicy addressPolicy, NodeTunnels tunnels,
@@ -77,27 +79,27 @@ public final class Dialer implements Connector {
     this.tunnels = tunnels;
     this.clock = clock;
     this.anonymous = tls(Optional.empty(), List.of());
-    this.known = new AtomicReference<>(introduced());
+    this.contexts = new AtomicReference<>(newContexts());
   }
 
-  private Known introduced() {
+  private Contexts newContexts() {
     var now = clock.instant();
     var cluster = clusterAuthorities.get();
     var identity = identities.get();
     var until = identity
         .map(own -> own.certificate().getNotAfter().toInstant().minus(PkiLimits.RENEWAL_BEFORE)).orElse(Instant.MAX);
-    var soon = now.plus(KNOWN_MIN);
-    return new Known(
+    var soon = now.plus(RECHECK_INTERVAL);
+    return new Contexts(
         tls(identity, authorities), tls(identity, cluster), cluster, now, until.isBefore(soon) ? soon : until);
   }
 
   private SSLContext forAgent(Backend backend) {
-    var last = known.get();
+    var last = contexts.get();
     var now = clock.instant();
     if (now.isBefore(last.since()) || now.isAfter(last.until()) || !last.cluster().equals(clusterAuthorities.get())) {
-      known.set(introduced());
+      contexts.set(newContexts());
     }
-    return backend.verifiable() && authorities.isEmpty() ? known.get().verifying() : known.get().tls();
+    return backend.verifiable() && authorities.isEmpty() ? contexts.get().verifying() : contexts.get().tls();
   }
 
   private static SSLContext tls(Optional<Identity> own, List<X509Certificate> authorities) {

@@ -29,7 +29,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
-/** Forwards requests. Blocks until the response is complete. */
+/** Forwards requests to backends, and blocks the request's thread until the response is complete. Thread-safe. */
 public final class Relay {
   private static final int PIECE_BYTES = 32 << 10;
   private static final int ERROR_BYTES_MAX = 64 << 10;
@@ -39,18 +39,18 @@ public final class Relay {
    * Request headers that are not forwarded: hop-by-hop headers (RFC 9110, 7.6.1), those that this server has already
    * handled, and credentials.
    */
-  private static final Set<String> KEPT_BACK = Set.of("connection", "keep-alive", "proxy-connection", "te", "trailer",
+  private static final Set<String> DROPPED = Set.of("connection", "keep-alive", "proxy-connection", "te", "trailer",
       "transfer-encoding", "upgrade", "host", "content-length", "expect", "authorization",
       "impersonate-user", "impersonate-group", "impersonate-uid", BearerToken.PROTOCOLS);
 
   /** Response headers that this server sets itself. */
-  private static final Set<String> OURS = Set.of("connection", "keep-alive", "proxy-connection", "trailer",
+  private static final Set<String> OWN_HEADERS = Set.of("connection", "keep-alive", "proxy-connection", "trailer",
       "transfer-encoding", "upgrade", "content-length", "content-type", "date", "audit-id", "cache-control",
       "x-kubernetes-pf-flowschema-uid", "x-kubernetes-pf-prioritylevel-uid");
 
   private final Connector dialer;
   private final boolean sandboxed;
-  private final Function<User, List<Header>> introduction;
+  private final Function<User, List<Header>> identityHeaders;
   private final Predicate<String> reserved;
 
   public Relay(Connector dialer, boolean sandboxed) {
@@ -58,15 +58,17 @@ public final class Relay {
   }
 
   /**
+   * Creates a relay that passes the caller's identity to backends.
+   *
    * @param sandboxed whether browsers must run a backend's pages in an origin of their own, not in the console's
-   * @param introduction headers with the caller's name for backends
-   * @param reserved names of such headers: from clients they are dropped
+   * @param identityHeaders returns the headers that identify the caller
+   * @param reserved matches the names of such headers, which are dropped if a client sends them
    */
   public Relay(
-      Connector dialer, boolean sandboxed, Function<User, List<Header>> introduction, Predicate<String> reserved) {
+      Connector dialer, boolean sandboxed, Function<User, List<Header>> identityHeaders, Predicate<String> reserved) {
     this.dialer = dialer;
     this.sandboxed = sandboxed;
-    this.introduction = introduction;
+    this.identityHeaders = identityHeaders;
     this.reserved = reserved;
   }
 
@@ -77,7 +79,7 @@ public final class Relay {
    */
   public byte[] read(Destination destination, User reader, Duration limit) throws IOException {
     try (var backend = dialer.open(destination.backend(), limit); var _ = backend.within(limit)) {
-      var headers = new ArrayList<>(introduction.apply(reader));
+      var headers = new ArrayList<>(identityHeaders.apply(reader));
       headers.add(new Header("Connection", "close"));
       headers.add(new Header("Accept", "application/json"));
       var head = backend.send("GET", destination.target(), headers, new byte[0]);
@@ -89,7 +91,7 @@ public final class Relay {
     }
   }
 
-  /** A stream of bytes that the client reads, such as a log; refusals of the backend become a Status. */
+  /** Streams a backend's response, such as a log, to the client. An error response becomes a Status. */
   public void stream(ApiCall call, Destination destination) {
     try (var backend = dialer.open(destination.backend())) {
       var head = backend.send("GET", destination.target(), List.of(new Header("Connection", "close")), new byte[0]);
@@ -127,10 +129,10 @@ public final class Relay {
       return;
     }
     var links = links(call, destination);
-    if (isSentToItsRoot(call, links)) {
+    if (redirectToRoot(call, links)) {
       return;
     }
-    var headers = introduced(call);
+    var headers = requestHeaders(call);
     headers.add(new Header("Connection", "close"));
     if (links.isNeeded()) {
       headers.removeIf(header -> header.name().equalsIgnoreCase("accept-encoding"));
@@ -153,7 +155,7 @@ public final class Relay {
     if (!wantsUpgrade(http) || !http.canUpgrade()) {
       throw Refusals.badRequest("Upgrade request required");
     }
-    var headers = introduced(call);
+    var headers = requestHeaders(call);
     headers.add(new Header("Connection", "Upgrade"));
     http.header("upgrade").ifPresent(protocol -> headers.add(new Header("Upgrade", protocol)));
     try (var backend = dialer.open(destination.backend())) {
@@ -163,8 +165,8 @@ public final class Relay {
       } else {
         answer(call, head, backend, "");
       }
-    } catch (DialException nobody) {
-      throw new Refusal(Reason.UNKNOWN, "error dialing backend: " + nobody.getMessage());
+    } catch (DialException unreachable) {
+      throw new Refusal(Reason.UNKNOWN, "error dialing backend: " + unreachable.getMessage());
     } catch (IOException broken) {
       throw new Refusal(Reason.UNKNOWN, "error sending request: " + broken.getMessage());
     }
@@ -174,10 +176,10 @@ public final class Relay {
     return http.headers("connection").stream().anyMatch(value -> value.toLowerCase(Locale.ROOT).contains("upgrade"));
   }
 
-  private List<Header> introduced(ApiCall call) {
+  private List<Header> requestHeaders(ApiCall call) {
     var headers = passedOn(call.http());
     headers.removeIf(header -> reserved.test(header.name()));
-    headers.addAll(introduction.apply(call.user()));
+    headers.addAll(identityHeaders.apply(call.user()));
     if (AuditContext.current().records(AuditLevel.METADATA) && call.http().header("audit-id").isEmpty()) {
       headers.add(new Header("Audit-ID", call.auditId())); // so that an aggregated server's events have the same ID
     }
@@ -187,8 +189,8 @@ public final class Relay {
   static List<Header> passedOn(HttpCall http) {
     var headers = new ArrayList<Header>();
     for (var name : http.headerNames()) {
-      var small = name.toLowerCase(Locale.ROOT);
-      if (!KEPT_BACK.contains(small) && !small.startsWith("impersonate-extra-")) {
+      var lowerCase = name.toLowerCase(Locale.ROOT);
+      if (!DROPPED.contains(lowerCase) && !lowerCase.startsWith("impersonate-extra-")) {
         http.headers(name).forEach(value -> headers.add(new Header(name, value)));
       }
     }
@@ -218,7 +220,7 @@ public final class Relay {
         to.flush();
       }
     } catch (IOException over) {
-      // One side has ended; the caller ends the other.
+      // One side has closed; the caller closes the other.
     }
   }
 
@@ -227,17 +229,17 @@ public final class Relay {
     return new LinkRewriter(prefix(call.http().target(), destination.target()), destination.backend().authority());
   }
 
-  /** The proxy prefix of a target. If nothing follows the prefix, {@code passedOn} has a slash that it lacks. */
+  /** Returns the proxy prefix of a target. If nothing follows the prefix, {@code passedOn} has an extra slash. */
   static String prefix(String target, String passedOn) {
     int length = target.length() - passedOn.length();
     return length <= 0 ? "" : target.substring(0, target.charAt(length) == '/' ? length : length + 1);
   }
 
   /**
-   * Relative links start at the last slash, so a request without it is redirected to the path with it, as in
-   * Kubernetes.
+   * Redirects a request for the bare proxy prefix to the path with a slash, as Kubernetes does, because relative links
+   * resolve against the last slash. Returns whether it did.
    */
-  private static boolean isSentToItsRoot(ApiCall call, LinkRewriter links) {
+  private static boolean redirectToRoot(ApiCall call, LinkRewriter links) {
     var target = call.http().target();
     boolean reads = call.http().method().equals("GET") || call.http().method().equals("HEAD");
     if (!reads || !links.isNeeded() || target.startsWith(links.prefix() + "/")) {
@@ -267,7 +269,7 @@ public final class Relay {
       var name = header.name().toLowerCase(Locale.ROOT);
       if (name.equals("location")) {
         responseHeaders.add(new Header(header.name(), links.isNeeded() ? links.link(header.value()) : header.value()));
-      } else if (!OURS.contains(name) && !name.startsWith("access-control-")) {
+      } else if (!OWN_HEADERS.contains(name) && !name.startsWith("access-control-")) {
         responseHeaders.add(header);
       }
     }
@@ -287,7 +289,7 @@ public final class Relay {
         call.begin(head.status(), type.isEmpty() ? usualType : type, responseHeaders(head, links)));
     stream.onDisconnect(backend::close);
     try {
-      // These announce the length of a body that they do not have (RFC 9112, 6.3).
+      // These responses have a Content-Length but no body (RFC 9112, 6.3).
       boolean bodiless = call.http().method().equals("HEAD") || head.status() == 204 || head.status() == 304;
       var body = bodiless ? InputStream.nullInputStream() : backend.body(head);
       var piece = new byte[PIECE_BYTES];
@@ -296,7 +298,7 @@ public final class Relay {
       }
       stream.end();
     } catch (IOException cut) {
-      stream.breakOff(); // A regular end would pass the part off as the whole.
+      stream.breakOff(); // A normal end would make the truncated body look complete.
     } catch (InterruptedException ending) {
       stream.breakOff();
       Thread.currentThread().interrupt();

@@ -16,25 +16,27 @@ import java.util.concurrent.Semaphore;
  *
  * <p>Controllers send as many requests at a time as there is work, for example for a thousand pods. Here they wait for
  * one of a few slots. Otherwise they would use up the server's request limit, and other clients would be rejected.
+ *
+ * <p>Thread-safe. {@link #send} runs the handler on the caller's thread, and {@link #open} on a new one.
  */
 final class LocalTransport implements Transport {
   /** Leader election does not wait behind the controllers' work. */
   private static final String LEADER_LEASES = "/apis/coordination.k8s.io/v1/namespaces/kube-system/leases/kube-";
 
-  private final Semaphore places;
+  private final Semaphore slots;
   private final ApiHandler handler;
   private final User user;
   private final String program;
 
-  /** @param places shared by all that are in this process */
-  LocalTransport(Semaphore places, ApiHandler handler, User user) {
-    this.places = places;
+  /** All transports of a process share the slots in {@code slots}. */
+  LocalTransport(Semaphore slots, ApiHandler handler, User user) {
+    this.slots = slots;
     this.handler = handler;
     this.user = user;
     this.program = program(user.name());
   }
 
-  /** People and tools look for Kubernetes' names in managedFields. */
+  /** Returns the field manager for a user. People and tools expect Kubernetes' names in managedFields. */
   private static String program(String user) {
     return user.startsWith("system:kube-") ? user.substring("system:".length())
         : user.startsWith("system:serviceaccount:kube-system:") ? "kube-controller-manager"
@@ -50,11 +52,11 @@ final class LocalTransport implements Transport {
       return body.answer(call.status().getNow(0));
     }
     try {
-      places.acquire();
+      slots.acquire();
       try {
         handler.serve(call, user);
       } finally {
-        places.release();
+        slots.release();
       }
     } catch (InterruptedException ending) {
       throw interrupted(ending);

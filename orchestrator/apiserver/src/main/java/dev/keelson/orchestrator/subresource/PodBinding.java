@@ -16,16 +16,16 @@ public final class PodBinding {
   private PodBinding() {}
 
   /**
-   * The pod, bound. It shares its unchanged parts with the argument.
+   * Returns the bound pod, which shares its unchanged parts with the argument.
    *
-   * @param now RFC 3339, for the condition
-   * @throws dev.keelson.orchestrator.status.Refusal 409 when the pod is bound or ends
+   * @param now the time for the condition, in RFC 3339
+   * @throws dev.keelson.orchestrator.status.Refusal 409 if the pod is already bound, terminating or gated
    */
   public static Pod applied(Pod pod, Binding binding, String now) {
     var name = pod.name();
     var node = binding.target().name();
     var assigned = pod.shallowCopy().setMetadata(pod.metadata().shallowCopy());
-    named(assigned, binding);
+    copyPreconditions(assigned, binding);
     if (!assigned.metadata().equals(pod.metadata())) {
       return assigned; // the failed precondition is reported first
     }
@@ -51,12 +51,12 @@ public final class PodBinding {
       metadata.setLabels(metadata.labels()).editLabels().putAll(binding.metadata().labels());
     }
     var status = pod.status().copy();
-    scheduled(status, now);
+    markScheduled(status, now);
     return assigned.setStatus(status);
   }
 
-  /** A pod of the same name that has come since is another one: the update will see that, and refuse. */
-  private static void named(Pod assigned, Binding binding) {
+  /** Copies the binding's UID and resourceVersion, so that the update rejects a pod that has changed since. */
+  private static void copyPreconditions(Pod assigned, Binding binding) {
     if (!binding.uid().isEmpty()) {
       assigned.metadata().setUid(binding.uid());
     }
@@ -80,7 +80,7 @@ public final class PodBinding {
     }
   }
 
-  private static void scheduled(PodStatus status, String now) {
+  private static void markScheduled(PodStatus status, String now) {
     var known = status.condition(CONDITION).orElse(PodCondition.ABSENT);
     var condition = PodCondition.empty().setType(CONDITION).setStatus("True");
     condition.setNull(PodCondition.LAST_PROBE_TIME_FIELD);

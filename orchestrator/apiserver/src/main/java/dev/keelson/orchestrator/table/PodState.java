@@ -9,7 +9,7 @@ import java.time.Instant;
 import java.util.HashSet;
 import java.util.Set;
 
-/** Computes the status, readiness and restarts of a pod for its row (kubernetes' printPod). */
+/** Computes the status, readiness and restarts of a pod for its row (Kubernetes' printPod). Immutable once built. */
 final class PodState {
   private final Pod pod;
   private final Set<String> sidecars = new HashSet<>();
@@ -28,11 +28,11 @@ final class PodState {
 
   static PodState of(Pod pod) {
     var state = new PodState(pod);
-    state.look();
+    state.compute();
     return state;
   }
 
-  private void look() {
+  private void compute() {
     for (var condition : pod.status().conditions()) {
       if (condition.type().equals("PodScheduled") && condition.reason().equals("SchedulingGated")) {
         reason = "SchedulingGated";
@@ -45,17 +45,17 @@ final class PodState {
         total++;
       }
     }
-    var starting = initial();
-    if (!starting || pod.status().isTrue("Initialized")) {
-      regular();
+    var initializing = processInitContainers();
+    if (!initializing || pod.status().isTrue("Initialized")) {
+      processContainers();
     }
     if (pod.isDeleting()) {
       deleted();
     }
   }
 
-  /** Whether a container of the beginning is still to end. */
-  private boolean initial() {
+  /** Processes the init containers, and returns whether one of them is still pending. */
+  private boolean processInitContainers() {
     var position = 0;
     for (var status : pod.status().initContainerStatuses()) {
       count(status);
@@ -99,7 +99,7 @@ final class PodState {
     return signal != 0 ? "Signal:" + signal : "ExitCode:" + terminated.exitCode();
   }
 
-  private void regular() {
+  private void processContainers() {
     restarts = sidecarRestarts;
     lastRestart = lastSidecarRestart;
     var running = false;
@@ -135,7 +135,7 @@ final class PodState {
     lastRestart = later(lastRestart, status);
   }
 
-  /** Times are all written alike, so their texts have their order. */
+  /** All timestamps have the same format, so they can be compared as strings. */
   private static String later(String time, ContainerStatus status) {
     var finished = status.lastState().terminated().finishedAtText();
     return finished.compareTo(time) > 0 ? finished : time;

@@ -10,10 +10,10 @@ import java.util.Optional;
 import java.util.function.BinaryOperator;
 import java.util.stream.Stream;
 
-/** Works out the objects at a past time, from the current ones and the changes just before and after that time. */
+/** Reconstructs the objects at a past time from the current ones and the changes. Used by one request's thread. */
 final class PastState {
   /** A deletion explains more than the edits before it, and a person's edit more than a controller's. */
-  private static final Comparator<Entry> MOST_TELLING_FIRST = Comparator
+  private static final Comparator<Entry> BEST_EXPLANATION_FIRST = Comparator
       .comparing((Entry entry) -> !Changes.deletes(entry))
       .thenComparing(entry -> !Changes.deletes(entry) && !Changes.isByPerson(entry))
       .thenComparing(Changes.OLDEST_FIRST);
@@ -23,14 +23,14 @@ final class PastState {
   private final Map<ObjectName, Summary> current = new HashMap<>();
   private final Map<ObjectName, Entry> before = new HashMap<>();
   private final Map<ObjectName, Entry> after = new HashMap<>();
-  private final Map<ObjectName, Entry> telling = new HashMap<>();
+  private final Map<ObjectName, Entry> explanations = new HashMap<>();
 
   PastState(long millis, int currentMax) {
     this.millis = millis;
     this.currentMax = currentMax;
   }
 
-  /** Takes an object that exists now. */
+  /** Adds an object that exists now. */
   void add(ObjectName object, Summary summary) {
     if (summary.created() * 1000 <= millis) {
       current.put(object, summary);
@@ -42,11 +42,11 @@ final class PastState {
       before.merge(entry.key().object(), entry, (one, other) -> isEarlier(one, other) ? other : one);
     } else {
       after.merge(entry.key().object(), entry, (one, other) -> isEarlier(one, other) ? one : other);
-      telling.merge(entry.key().object(), entry, BinaryOperator.minBy(MOST_TELLING_FIRST));
+      explanations.merge(entry.key().object(), entry, BinaryOperator.minBy(BEST_EXPLANATION_FIRST));
     }
   }
 
-  /** Whether it has enough of the current objects. */
+  /** Whether the limit of current objects is exceeded. */
   boolean isFull() {
     return current.size() > currentMax;
   }
@@ -56,9 +56,9 @@ final class PastState {
         .flatMap(object -> version(object).stream());
   }
 
-  /** The later change that a person would name as the reason why the object differs now. */
+  /** Returns the later change that best explains why the object differs now. */
   Optional<Version> next(ObjectName object) {
-    return Optional.ofNullable(telling.get(object)).map(Version::of);
+    return Optional.ofNullable(explanations.get(object)).map(Version::of);
   }
 
   private Optional<Version> version(ObjectName object) {

@@ -10,31 +10,31 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
-/** Runs few queries at once, and one for each user, because a query may read all records. Any thread. */
+/** Limits concurrent history queries, in total and to one per user, since each may read all records. Thread-safe. */
 final class QueryPlaces {
   private static final int QUERIES_MAX = 4;
 
   private final Semaphore places = new Semaphore(QUERIES_MAX, true);
-  private final Map<String, Line> lines = new ConcurrentHashMap<>();
+  private final Map<String, UserQueue> queues = new ConcurrentHashMap<>();
   private final Duration waitMax;
 
-  /** @param queries of one user that run or wait */
-  private record Line(Semaphore turn, int queries) {}
+  /** One user's semaphore, and the number of that user's running or waiting queries. */
+  private record UserQueue(Semaphore turn, int queries) {}
 
-  /** @param waitMax for the user's turn, and again for a place */
+  /** The timeout applies twice: to the wait for the user's previous query, and to the wait for a free slot. */
   QueryPlaces(Duration waitMax) {
     this.waitMax = waitMax;
   }
 
   /** Throws a refusal if the wait is too long. */
   <T> T run(String user, Supplier<T> query) {
-    var line = requireNonNull(lines.merge(user, new Line(new Semaphore(1, true), 1),
-        (known, _) -> new Line(known.turn(), known.queries() + 1)));
+    var queue = requireNonNull(queues.merge(user, new UserQueue(new Semaphore(1, true), 1),
+        (known, _) -> new UserQueue(known.turn(), known.queries() + 1)));
     try {
-      return holding(line.turn(), () -> holding(places, query));
+      return holding(queue.turn(), () -> holding(places, query));
     } finally {
-      lines.computeIfPresent(user,
-          (_, known) -> known.queries() == 1 ? null : new Line(known.turn(), known.queries() - 1));
+      queues.computeIfPresent(user,
+          (_, known) -> known.queries() == 1 ? null : new UserQueue(known.turn(), known.queries() - 1));
     }
   }
 

@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Writes objects for the server itself, with the same steps as for clients. */
+/** Writes objects for the server itself, with the same steps as for clients. Thread-safe. */
 public final class OwnWrites implements ClusterObjects {
   private static final User SELF = new User("system:apiserver", "", List.of("system:masters"), Map.of());
   private static final String MANAGER = "kube-apiserver";
@@ -42,14 +42,14 @@ public final class OwnWrites implements ClusterObjects {
   @Override
   public boolean create(String group, String plural, ObjectNode object) {
     var served = served(group, plural);
-    return happens(Reason.ALREADY_EXISTS, () -> pipelines.creation()
+    return succeeds(Reason.ALREADY_EXISTS, () -> pipelines.creation()
         .create(write(served, object), served.objects(), object, false));
   }
 
   @Override
   public boolean replace(String group, String plural, ObjectNode object) {
     var served = served(group, plural);
-    return happens(Reason.CONFLICT, () -> pipelines.update().update(write(served, object), served.objects(),
+    return succeeds(Reason.CONFLICT, () -> pipelines.update().update(write(served, object), served.objects(),
         _ -> new Desired(object, false), served.resource().has(Trait.UPSERT) ? Upsert.ALWAYS : Upsert.NEVER));
   }
 
@@ -65,22 +65,22 @@ public final class OwnWrites implements ClusterObjects {
     return served.objects().replace(object, old);
   }
 
-  /** What has gone meanwhile is as gone as it should be. */
+  /** Deletes the object, unless it is already gone. */
   void delete(Served served, ObjectNode object) {
     var options = new DeleteRequest(
         false, Optional.empty(), Optional.empty(), Optional.of(Metadata.uid(object)), Optional.empty(),
         object.objectNode());
-    happens(Reason.NOT_FOUND, () -> {
+    succeeds(Reason.NOT_FOUND, () -> {
       var _ = pipelines.deletion().delete(write(served, object), served.objects(), options);
     });
   }
 
-  private static boolean happens(Reason otherwise, Runnable write) {
+  private static boolean succeeds(Reason tolerated, Runnable write) {
     try {
       write.run();
       return true;
     } catch (Refusal refusal) {
-      if (refusal.reason() == otherwise) {
+      if (refusal.reason() == tolerated) {
         return false;
       }
       throw refusal;
