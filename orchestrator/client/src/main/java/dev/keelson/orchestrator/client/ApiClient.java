@@ -12,7 +12,7 @@ import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
 /**
- * A client for the Kubernetes API. Calls block, so callers are virtual threads; any number of them at a time.
+ * A client for the Kubernetes API. Thread-safe. Calls block, so call it from virtual threads.
  *
  * <p>The methods that take an {@link ObjectType} are the typed client. They wrap those that take a
  * {@link ResourceType}: the dynamic client, which works on trees of any kind.
@@ -30,7 +30,6 @@ public interface ApiClient {
     return type.view(get(ResourceType.of(type), key));
   }
 
-  /** Empty if there is no such object. */
   default Optional<ObjectNode> find(ResourceType type, ObjectKey key) {
     try {
       return Optional.of(get(type, key));
@@ -46,13 +45,13 @@ public interface ApiClient {
     return find(ResourceType.of(type), key).map(type::view);
   }
 
-  /** All of them, whatever their number. */
+  /** Lists all matching objects, fetching as many pages as needed. */
   ObjectPage list(ResourceType type, Selection selection);
 
   /**
-   * The same for who needs little of each.
+   * Lists objects for a caller that needs only some of their fields.
    *
-   * @param trimming takes the rest away before the next ones are read: all together may not fit in memory
+   * @param trimming removes unneeded fields before the next page is read, since the full list may not fit in memory
    */
   default ObjectPage list(ResourceType type, Selection selection, Consumer<ObjectNode> trimming) {
     var page = list(type, selection);
@@ -61,7 +60,8 @@ public interface ApiClient {
   }
 
   /**
-   * The same for a cache. A server in this process hands over its own frozen trees, which lack their managedFields.
+   * Lists objects for a cache. A server in this process hands over its own frozen trees, which lack their
+   * managedFields.
    *
    * @param toCached returns a frozen tree; may change its argument unless that is frozen
    */
@@ -98,12 +98,11 @@ public interface ApiClient {
     return type.view(update(ResourceType.of(type), object.tree()));
   }
 
-  /** As {@link #update}, but a Keelson server may hold it for a quarter of a second, to store it with others. */
+  /** Updates an object. A Keelson server may delay the write by 250 ms, to batch it with others. */
   default <T extends ApiObject> T updateInBatch(ObjectType<T> type, T object) {
     return update(type, object);
   }
 
-  /** As {@link #update}, of the status alone. */
   ObjectNode updateStatus(ResourceType type, ObjectNode object);
 
   default <T extends ApiObject> T updateStatus(ObjectType<T> type, T object) {
@@ -116,7 +115,7 @@ public interface ApiClient {
     return type.view(patch(ResourceType.of(type), key, patch));
   }
 
-  /** As {@link #patch}, for a caller that does not need the result. */
+  /** Patches an object without parsing the result. */
   default void sendPatch(ResourceType type, ObjectKey key, Patch patch) {
     var _ = patch(type, key, patch);
   }
@@ -131,7 +130,7 @@ public interface ApiClient {
     delete(ResourceType.of(type), key, deletion);
   }
 
-  /** False if there is one of that name already. */
+  /** Returns false if an object of that name already exists. */
   default boolean createIfAbsent(ResourceType type, String namespace, ObjectNode object) {
     try {
       create(type, namespace, object);
@@ -148,7 +147,7 @@ public interface ApiClient {
     return createIfAbsent(ResourceType.of(type), namespace, object.tree());
   }
 
-  /** False if the object has gone already, or if another one has its name now and the deletion names a uid. */
+  /** Returns false if the object is already gone, or if the deletion's UID precondition fails. */
   default boolean deleteIfThere(ResourceType type, ObjectKey key, Deletion deletion) {
     try {
       delete(type, key, deletion);
@@ -190,6 +189,6 @@ public interface ApiClient {
   /** Reads any path, such as those of discovery. */
   ObjectNode read(String path);
 
-  /** All changes after {@code resourceVersion}. The objects may be frozen, and may lack their managedFields. */
+  /** Watches from {@code resourceVersion}. The objects may be frozen, and may lack their managedFields. */
   ChangeStream watch(ResourceType type, Selection selection, String resourceVersion);
 }

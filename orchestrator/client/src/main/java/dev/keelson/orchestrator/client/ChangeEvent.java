@@ -5,9 +5,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 /**
  * An event of a watch.
  *
- * @param object as it is now; as it was last when it was deleted; only its resourceVersion in a bookmark
+ * @param object the new state, or the last state if it was deleted; a bookmark has only a resourceVersion
  */
 public record ChangeEvent(Type type, ObjectNode object) {
-  /** What happened. */
   public enum Type { ADDED, MODIFIED, DELETED, BOOKMARK }
 }

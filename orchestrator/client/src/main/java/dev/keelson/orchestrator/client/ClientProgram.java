@@ -26,12 +26,11 @@ public final class ClientProgram {
 
   private ClientProgram() {}
 
-  /** Returns an exit code, or never. */
+  /** Returns an exit code if the start fails, and otherwise never returns. */
   public static int run(Start start) throws Exception {
     return run("info", start);
   }
 
-  /** The same with another log level. */
   public static int run(String logLevel, Start start) throws Exception {
     Logs.start(logLevel, List.of("stderr"), true);
     Footprint.limit(Footprint.Profile.CLIENT);

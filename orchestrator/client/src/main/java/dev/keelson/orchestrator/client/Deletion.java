@@ -8,8 +8,8 @@ import java.util.OptionalLong;
  * The options of a deletion.
  *
  * @param policy {@code Background}, {@code Foreground}, {@code Orphan}, or empty for the resource's default
- * @param graceSeconds empty for the object's own
- * @param uid the deletion is refused (409) if the object has another; as is {@code resourceVersion}
+ * @param graceSeconds empty for the object's own grace period
+ * @param uid a precondition, like {@code resourceVersion}: a mismatch fails with 409
  */
 public record Deletion(
     String policy, OptionalLong graceSeconds, Optional<String> uid, Optional<String> resourceVersion) {
@@ -31,7 +31,7 @@ public record Deletion(
     return new Deletion("Orphan", OptionalLong.empty(), Optional.empty(), Optional.empty());
   }
 
-  /** At once and whatever the node says, with 0. */
+  /** Sets the grace period. 0 deletes immediately, without waiting for the node. */
   public Deletion graceSeconds(long seconds) {
     return new Deletion(policy, OptionalLong.of(seconds), uid, resourceVersion);
   }

@@ -55,7 +55,7 @@ final class LineStream implements ChangeStream {
     };
   }
 
-  /** All that there is, as one document. Instead of {@link #next}. */
+  /** Reads the whole body as a Status, for a watch request that failed. */
   Status rest() {
     try {
       return Status.of(reader.readTree(bytes));

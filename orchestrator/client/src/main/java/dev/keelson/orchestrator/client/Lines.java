@@ -5,13 +5,13 @@ import java.io.InputStream;
 import java.util.Arrays;
 
 /**
- * Takes lines from a stream, without copying or decoding them. There are hundreds of streams, most of which are silent:
- * a buffer is small until a line is long. Owned by one thread.
+ * Splits a stream into lines, without copying or decoding them. The buffer starts small, because there are hundreds of
+ * watches and most are idle. Only the thread that reads the watch uses an instance.
  */
 final class Lines {
   private static final int BYTES_MIN = 1 << 10;
 
-  /** More is given back when the line has been read. */
+  /** A larger buffer is released after its line has been read. */
   private static final int BYTES_KEPT_MAX = 64 << 10;
 
   private final InputStream source;
@@ -24,7 +24,7 @@ final class Lines {
     this.source = source;
   }
 
-  /** Goes to the next line; false at the end. */
+  /** Advances to the next line. Returns false at the end of the stream. */
   boolean next() throws IOException {
     start = Math.min(end, start + length + 1);
     int at = start;
@@ -45,7 +45,7 @@ final class Lines {
     }
   }
 
-  /** Returns where the end of what is there is now. */
+  /** Makes room in the buffer, and returns the new end of the buffered bytes. */
   private int reserve() {
     int rest = end - start;
     if (rest == 0 && buffer.length > BYTES_KEPT_MAX) {
@@ -60,7 +60,7 @@ final class Lines {
     return end;
   }
 
-  /** Where the line is; only until the next one is asked for. */
+  /** Returns the buffer with the current line, valid until the next call of {@link #next}. */
   byte[] buffer() {
     return buffer;
   }

@@ -7,7 +7,7 @@ import java.util.List;
  * The complete result of a list.
  *
  * @param items each with its apiVersion and kind
- * @param resourceVersion as of which the list is whole: where a watch goes on
+ * @param resourceVersion the version of the list, from which a watch continues
  */
 public record ObjectPage(List<ObjectNode> items, String resourceVersion) {
   public ObjectPage {

@@ -8,10 +8,10 @@ import dev.keelson.orchestrator.view.View;
  *
  * @param contentType which kind of patch this is
  * @param subresource empty for the object itself
- * @param query further parameters, written, or empty
+ * @param query additional URL-encoded query parameters, or empty
  */
 public record Patch(String contentType, JsonNode body, String subresource, String query) {
-  /** RFC 7386. */
+  /** Returns a JSON merge patch (RFC 7386). */
   public static Patch merge(JsonNode body) {
     return new Patch("application/merge-patch+json", body, "", "");
   }
@@ -20,7 +20,6 @@ public record Patch(String contentType, JsonNode body, String subresource, Strin
     return merge(body.tree());
   }
 
-  /** Lists are merged by the keys of their schema. */
   public static Patch strategic(JsonNode body) {
     return new Patch("application/strategic-merge-patch+json", body, "", "");
   }
@@ -29,7 +28,7 @@ public record Patch(String contentType, JsonNode body, String subresource, Strin
     return strategic(body.tree());
   }
 
-  /** The same on the subresource {@code status}. */
+  /** Returns this patch for the {@code status} subresource. */
   public Patch status() {
     return new Patch(contentType, body, "status", query);
   }

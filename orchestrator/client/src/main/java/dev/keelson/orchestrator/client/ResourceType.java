@@ -14,23 +14,21 @@ public record ResourceType(String group, String version, String plural, String k
     return new ResourceType(type.group(), type.version(), type.plural(), type.kind());
   }
 
-  /** As {@code apiVersion} has it. */
   public String apiVersion() {
     return group.isEmpty() ? version : group + "/" + version;
   }
 
-  /** Where the collection is; in all namespaces when {@code namespace} is empty. */
+  /** Returns the path of the collection, across all namespaces if {@code namespace} is empty. */
   String path(String namespace) {
     var root = (group.isEmpty() ? "/api/" : "/apis/") + apiVersion();
     return (namespace.isEmpty() ? root : root + "/namespaces/" + namespace) + "/" + plural;
   }
 
-  /** Where an object is. */
   public String path(ObjectKey key) {
     return path(key.namespace()) + "/" + key.name();
   }
 
-  /** {@code deployments.apps}, as messages name it. */
+  /** Returns the form used in messages, such as {@code deployments.apps}. */
   @Override
   public String toString() {
     return group.isEmpty() ? plural : plural + "." + group;

@@ -93,12 +93,11 @@ public final class ResourceTypes {
   public static final ResourceType RESOURCE_CLAIM_TEMPLATES = newer(ResourceClaimTemplate.TYPE);
   public static final ResourceType RESOURCE_SLICES = newer(ResourceSlice.TYPE);
 
-  /** Each of these. */
   public static final Set<ResourceType> ALL = Set.copyOf(NAMED);
 
   private ResourceTypes() {}
 
-  /** Whether a server may lack it, because it runs or emulates an older release. Then there are no such objects. */
+  /** Whether a server that runs or emulates an older release may lack the resource. */
   public static boolean isNewer(ResourceType type) {
     return NEWER.contains(type);
   }

@@ -31,13 +31,13 @@ public final class RestClient implements ApiClient {
       new ObjectMapper(new JsonFactoryBuilder().disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES).build());
   private static final String JSON_TYPE = "application/json";
 
-  /** As many as kubectl asks for. */
+  /** The same page size as kubectl's. */
   private static final int PAGE_OBJECTS_MAX = 500;
 
-  /** Many definitions have hundreds of kilobytes. */
+  /** The size of the first page of CRDs, which often have hundreds of kilobytes each. */
   private static final int FIRST_DEFINITIONS = 20;
 
-  /** What a page should have: as trees, its objects take ten times as much. */
+  /** The target size of a page. Parsed objects take ten times as much memory. */
   private static final long PAGE_BYTES = 2 << 20;
 
   private final Transport transport;
@@ -78,7 +78,7 @@ public final class RestClient implements ApiClient {
       ResourceType type, Selection selection, Function<String, Request> get, UnaryOperator<ObjectNode> toKept) {
     var items = new ArrayList<ObjectNode>();
     var token = "";
-    // All others fit into one page in most clusters, and further ones cost the server more.
+    // Other resources fit into one page in most clusters, and further pages cost the server more.
     long limit = type.plural().equals("customresourcedefinitions") ? FIRST_DEFINITIONS : PAGE_OBJECTS_MAX;
     while (true) {
       var request = get.apply(type.path(selection.namespace()) + "?limit=" + limit
@@ -182,7 +182,7 @@ public final class RestClient implements ApiClient {
     return send(new Request("POST", path, JSON_TYPE, bytes(body)));
   }
 
-  /** For a request with options that the other methods lack. */
+  /** Sends a request with options that the other methods lack. */
   public ObjectNode send(Request request) {
     return object(transport.send(request));
   }
@@ -203,7 +203,7 @@ public final class RestClient implements ApiClient {
     }
   }
 
-  /** For a body that is not a JSON object, such as the error page of a proxy. */
+  /** Handles a body that is not a JSON object, such as the error page of a proxy. */
   private static ObjectNode noObject(int status, byte[] body) {
     if (status < 300) {
       throw new Unreachable("the server's response is not a JSON object", new IOException(text(body)));
@@ -215,7 +215,7 @@ public final class RestClient implements ApiClient {
     return new String(body, StandardCharsets.UTF_8);
   }
 
-  /** Items of a list come without; bodies may. */
+  /** Sets apiVersion and kind, which list items lack and request bodies may lack. */
   private static ObjectNode typed(ResourceType type, ObjectNode object) {
     var own = FrozenTrees.isFrozen(object) ? Trees.shallowCopy(object) : object;
     return own.put("apiVersion", type.apiVersion()).put("kind", type.kind());

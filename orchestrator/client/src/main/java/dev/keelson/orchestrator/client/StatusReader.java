@@ -15,7 +15,7 @@ final class StatusReader {
   /**
    * Converts a Status to a refusal.
    *
-   * @param code of the response, for a body that is no Status
+   * @param code the HTTP status, used if the body is not a Status
    */
   static Refusal read(int code, Status body) {
     int status = body.code() == 0 ? code : body.code();

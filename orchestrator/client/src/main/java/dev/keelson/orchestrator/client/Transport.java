@@ -5,9 +5,8 @@ import dev.keelson.orchestrator.codec.encode.JsonText;
 import java.io.InputStream;
 import java.util.Optional;
 
-/** Sends requests to an API server. Callers block; any number of them. */
+/** Sends requests to an API server. Thread-safe; calls block. */
 public interface Transport {
-  /** One request. */
   final class Request {
     private static final byte[] EMPTY = new byte[0];
 
@@ -18,10 +17,10 @@ public interface Transport {
     private final boolean takesSharedTrees;
 
     /**
-     * A request with a body, which it takes over.
+     * Creates a request. The body is not copied.
      *
-     * @param target path and query
-     * @param contentType of the body; empty for none
+     * @param target the path and query
+     * @param contentType empty if there is no body
      */
     public Request(String method, String target, String contentType, byte[] body) {
       this(method, target, contentType, body, false);
@@ -65,7 +64,7 @@ public interface Transport {
     }
   }
 
-  /** An answer that was read to its end. */
+  /** A completely read response. */
   final class Answer {
     private final int status;
     private final byte[] body;
@@ -77,7 +76,7 @@ public interface Transport {
       this.document = Optional.empty();
     }
 
-    /** Of a server in this process, which still owns the document. */
+    /** Wraps the response of a server in this process, which still owns the document. */
     public Answer(int status, ObjectNode document) {
       this.status = status;
       this.body = Request.EMPTY;
@@ -92,7 +91,7 @@ public interface Transport {
       return document.map(JsonText::compact).orElse(body);
     }
 
-    /** The body, if it is at hand as a tree. For reading only. */
+    /** Returns the body if it is available as a tree, which must not be modified. */
     Optional<ObjectNode> document() {
       return document;
     }
@@ -102,7 +101,7 @@ public interface Transport {
    * A response that is read as it arrives.
    *
    * @param body closing it cancels the request
-   * @param changes in place of the body, for a watch that a server in this process has not encoded
+   * @param changes replaces the body if a server in this process passes watch events without encoding them
    */
   record Flow(int status, InputStream body, Optional<ChangeStream> changes) {
     public Flow(int status, InputStream body) {
@@ -110,9 +109,9 @@ public interface Transport {
     }
   }
 
-  /** Throws {@link Unreachable}. */
+  /** Sends a request and reads the whole response. Throws {@link Unreachable} if there is none. */
   Answer send(Request request);
 
-  /** Throws {@link Unreachable}; the flow's reads then throw IOException. */
+  /** Opens a streaming request, or throws {@link Unreachable}. Later reads fail with an IOException. */
   Flow open(Request request);
 }

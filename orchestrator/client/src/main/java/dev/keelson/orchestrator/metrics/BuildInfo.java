@@ -10,7 +10,7 @@ import java.util.Map;
 public final class BuildInfo {
   private BuildInfo() {}
 
-  /** As in Kubernetes, it has the program's own version, whichever one is emulated. */
+  /** Returns the metric. As in Kubernetes, it shows the binary's version, not the emulated one. */
   public static Family family() {
     return Family.labelled("kubernetes_build_info", Kind.GAUGE, "Always 1; the labels have the version.", () -> Map.of(
         Map.of("major", "1", "minor", String.valueOf(Release.LATEST.minor()),

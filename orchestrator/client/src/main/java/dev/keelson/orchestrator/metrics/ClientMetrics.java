@@ -10,7 +10,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.Collectors;
 
-/** The requests that a process sends to the API server. Any thread. */
+/** Metrics of the requests that a process sends to the API server. Thread-safe. */
 public final class ClientMetrics {
   /** The status of a request that got no response. */
   public static final int FAILED = 0;

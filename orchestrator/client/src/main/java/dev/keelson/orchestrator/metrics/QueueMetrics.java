@@ -10,7 +10,7 @@ import java.util.concurrent.atomic.LongAdder;
 
 /**
  * Metrics of one work queue. They outlive the queue, because a process that is elected leader again creates a new one.
- * Any thread.
+ * Thread-safe.
  */
 public final class QueueMetrics implements QueueObserver {
   final LongAdder adds = new LongAdder();
@@ -21,12 +21,12 @@ public final class QueueMetrics implements QueueObserver {
 
   QueueMetrics() {}
 
-  /** From now on this is the queue. */
+  /** Sets the queue that the gauges read. */
   public void follow(WorkQueue<?> current) {
     queue = Optional.of(current);
   }
 
-  /** Must be called when the leader changes. */
+  /** Detaches the queue. Call it when this process loses the leadership. */
   public void leave() {
     queue = Optional.empty();
   }

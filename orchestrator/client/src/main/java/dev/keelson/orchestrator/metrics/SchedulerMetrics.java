@@ -34,12 +34,12 @@ public final class SchedulerMetrics {
     ERROR
   }
 
-  /** Pods whose turn it is, that are left alone for a while, and that no node can take. */
+  /** Sets the sizes of the active, backoff and unschedulable queues, in that order. */
   public void waiting(List<Integer> now) {
     pending = now;
   }
 
-  /** There is no scheduler here any more. */
+  /** Clears the queue sizes when the scheduler stops. */
   public void leave() {
     pending = List.of();
   }
@@ -50,12 +50,12 @@ public final class SchedulerMetrics {
     attempts.computeIfAbsent(attempt, _ -> new Durations(Buckets.OF_SCHEDULING)).add(took);
   }
 
-  /** Filters and scores have run for a pod. */
+  /** Records the time that filters and scores took for a pod. */
   public void decided(Duration took) {
     decisions.computeIfAbsent(Map.of(), _ -> new Durations(Buckets.OF_SCHEDULING)).add(took);
   }
 
-  /** A pod has a node, so long after it entered the queue. */
+  /** Records the time from a pod's entry into the queue to its binding. */
   public void bound(int tries, Duration took) {
     var label = tries < ATTEMPTS_MAX ? String.valueOf(tries) : ATTEMPTS_MAX + "+";
     pods.computeIfAbsent(Map.of("attempts", label), _ -> new Durations(Buckets.OF_PODS)).add(took);

@@ -12,14 +12,14 @@ import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Metrics of the controllers and scheduler of one process. Any thread. */
+/** Metrics of the controllers and scheduler of one process. Thread-safe. */
 public final class WorkMetrics {
   private final Map<String, QueueMetrics> queues = new ConcurrentSkipListMap<>();
   private final SchedulerMetrics scheduler = new SchedulerMetrics();
   private final ClientMetrics client = new ClientMetrics();
   private final List<Family> added = new CopyOnWriteArrayList<>();
 
-  /** For other work of the process, which starts after the API is served. */
+  /** Adds the metrics of components that start after the API is served. */
   public void add(List<Family> families) {
     added.addAll(families);
   }
@@ -28,7 +28,6 @@ public final class WorkMetrics {
     return List.copyOf(added);
   }
 
-  /** Of the queue with that name, which is a controller's. */
   public QueueMetrics queue(String name) {
     return queues.computeIfAbsent(name, _ -> new QueueMetrics());
   }
@@ -41,7 +40,7 @@ public final class WorkMetrics {
     return client;
   }
 
-  /** Under the names of client-go and kube-scheduler. */
+  /** Returns the metrics, named as in client-go and kube-scheduler. */
   public List<Family> families() {
     return Stream.of(ofQueues(), scheduler.families(), client.families(), List.of(BuildInfo.family()))
         .flatMap(List::stream).toList();

@@ -21,7 +21,7 @@ public final class FlagValues {
 
   private FlagValues() {}
 
-  /** By name without dashes, for an object with Picocli's annotations. */
+  /** Returns the flags of a Picocli command, by name without dashes. */
   public static SortedMap<String, String> of(Object command) {
     var values = new TreeMap<String, String>();
     for (var option : CommandSpec.forAnnotatedObject(command).options()) {

@@ -21,7 +21,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/** {@code /statusz} and {@code /flagz} of one component: text by default, an object on request. Any thread. */
+/** Serves a component's {@code /statusz} and {@code /flagz}, as text or as an API object. Thread-safe. */
 public final class ZPages {
   private static final String GROUP = "config.k8s.io";
   private static final List<String> VERSIONS = List.of("v1beta1", "v1alpha1");
@@ -54,7 +54,7 @@ public final class ZPages {
     }
   }
 
-  /** The component has its name in Kubernetes, such as {@code kube-scheduler}, and starts now. */
+  /** Records now as the start time. The component's name is the Kubernetes one, such as {@code kube-scheduler}. */
   public ZPages(String component, Release release, Supplier<? extends Map<String, String>> flags,
       InstantSource clock) {
     this.component = component;

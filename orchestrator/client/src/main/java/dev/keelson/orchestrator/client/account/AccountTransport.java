@@ -24,18 +24,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * API access as a service account, whose tokens the program requests in its own name. Any thread.
+ * Sends requests as a service account, whose tokens the program requests with its own credentials. Thread-safe.
  *
- * <p>If it gets none, because the cluster has no such account or does not permit it, its own user is used.
+ * <p>Falls back to the program's own user if the account does not exist or the token request is denied.
  */
 public final class AccountTransport implements Transport, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(AccountTransport.class);
   private static final long TOKEN_SECONDS = Duration.ofDays(1).toSeconds();
 
-  /** So long the program's own user is used before the account is tried again. */
+  /** How long the program's own user is used before the account is tried again. */
   private static final Duration REFUSED = Duration.ofMinutes(1);
 
-  /** By then, every request has its answer or has failed. */
+  /** The time after which every request in flight has completed or failed. */
   private static final Duration ANSWERED = Duration.ofSeconds(70);
 
   private static final int UNAUTHORIZED = 401;
@@ -50,7 +50,9 @@ public final class AccountTransport implements Transport, AutoCloseable {
   private final ReentrantLock renewing = new ReentrantLock();
   private volatile @Nullable Credentials credentials;
 
-  /** @param closing ends the connections that only this token uses */
+  /**
+   * @param closing closes the connections that only this token uses
+   */
   private record Credentials(Transport servers, Runnable closing, Instant renewal, Instant end) {}
 
   /** @param own the program's own access, which gets the tokens */
@@ -58,7 +60,6 @@ public final class AccountTransport implements Transport, AutoCloseable {
     this(kubeconfigs, new LearnedServers(), own, account, clock);
   }
 
-  /** The same with further servers. */
   public AccountTransport(
       List<Path> kubeconfigs, LearnedServers learned, Transport own, Account account, InstantSource clock) {
     this.kubeconfigs = List.copyOf(kubeconfigs);
@@ -85,7 +86,7 @@ public final class AccountTransport implements Transport, AutoCloseable {
     return flow;
   }
 
-  /** The account or the cluster's keys were replaced, so the token is invalid before its end: another one is needed. */
+  /** Discards the token after a 401, which means that the account or the cluster's keys were replaced. */
   private void checkTokenRefused(int status, Transport way) {
     if (status != UNAUTHORIZED) {
       return;
@@ -131,7 +132,7 @@ public final class AccountTransport implements Transport, AutoCloseable {
     var known = credentials;
     var now = clock.instant();
     if (known != null && now.isBefore(known.renewal())) {
-      return known.servers(); // somebody else has created it meanwhile
+      return known.servers(); // another thread has renewed it meanwhile
     }
     try {
       return replace(request(now));
@@ -153,7 +154,7 @@ public final class AccountTransport implements Transport, AutoCloseable {
   private Transport replace(Credentials fresh) {
     var known = credentials;
     credentials = fresh;
-    if (known != null) { // writes that are under way end first: otherwise nobody knows whether they were done
+    if (known != null) { // let writes in flight finish, or their outcome would be unknown
       Workers.SYSTEM.named("replaced token").firstAfter(ANSWERED).start(() -> {
         known.closing().run();
         return Next.done();
@@ -166,7 +167,7 @@ public final class AccountTransport implements Transport, AutoCloseable {
     var request = TokenRequest.create();
     request.editSpec().setExpirationSeconds(TOKEN_SECONDS);
     var answer = token(request);
-    // Not until when it lasts: this machine's clock may be days ahead, and each request would ask for another token.
+    // Ignores the expiry timestamp: if this machine's clock is days ahead, each request would fetch a new token.
     var lifetime = Duration.ofSeconds(answer.spec().expirationSeconds().orElse(TOKEN_SECONDS));
     try {
       var ring = ServerRing.read(kubeconfigs, learned, account.program(), answer.status().token());

@@ -1,8 +1,8 @@
 /**
  * Lets a program act as a service account, with tokens that it requests and renews.
  *
- * <p>Enter at {@link dev.keelson.orchestrator.client.account.AccountTransport}, which holds the current token. Any
- * thread.
+ * <p>Start at {@link dev.keelson.orchestrator.client.account.AccountTransport}, which holds the current token. It is
+ * thread-safe.
  *
  * <p>Must not know: what the account is used for.
  */

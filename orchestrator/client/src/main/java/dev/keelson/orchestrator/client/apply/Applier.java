@@ -19,11 +19,11 @@ public record Applier(ApiClient client, String fieldManager, String label, Strin
 
   private static final String OPTIONAL = "keelson.dev/optional";
   private static final String PRUNE = "keelson.dev/prune";
-  /** In the output of {@code kubectl get}; they would be taken as preconditions, or rejected. */
+  /** Fields in the output of {@code kubectl get} that the server would reject or take as preconditions. */
   private static final List<String> SET_BY_SERVER =
       List.of("uid", "resourceVersion", "generation", "creationTimestamp", "managedFields", "selfLink");
 
-  /** For the manifests directories of all servers. */
+  /** Returns the applier that the manifests directories of all servers share. */
   public static Applier ofDirectory(ApiClient client) {
     return new Applier(client, "keelson-manifests", DIRECTORY_LABEL, "true");
   }
@@ -42,8 +42,8 @@ public record Applier(ApiClient client, String fieldManager, String label, Strin
   }
 
   /**
-   * Applies an object. One that is new or the owner's gets the label, and the manifest overrides other field managers.
-   * Someone else's gets no label, so it is never pruned, and a conflict over a field is an error.
+   * Applies an object. A new or owned object gets the label, and the manifest overrides other field managers. Any other
+   * object gets no label, so it is never pruned, and a field conflict is an error.
    *
    * @param existing the result of {@link #find}
    */

@@ -14,8 +14,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Stores inventories as Secrets in {@code kube-system}. Whoever can write those can already get the token of any
- * controller, and the digests of a manifest with passwords are hidden from those who may only view the cluster.
+ * Stores inventories as Secrets in {@code kube-system}. A user who can write those Secrets can already get the token of
+ * any controller, and the digests of a manifest with passwords are hidden from those who may only view the cluster.
  *
  * @param category the value of the Secrets' label
  */
@@ -23,7 +23,7 @@ public record Inventories(ApiClient client, String category) {
   public static final String NAMESPACE = "kube-system";
 
   private static final String LABEL = "keelson.dev/inventory";
-  /** The key with a line for each object: the owner's word, a space, and the object. */
+  /** The key with a line for each object: the owner's note, a space, and the object. */
   private static final String OBJECTS = "objects";
 
   public Selection selection() {

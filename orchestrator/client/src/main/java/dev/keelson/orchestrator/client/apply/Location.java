@@ -8,7 +8,7 @@ import java.net.URLEncoder;
 
 /** Where the API serves an object, whether it exists or not. */
 public record Location(ResourceType type, ObjectId id) {
-  /** Escaped for a path: the names of roles may have almost any character. */
+  /** Returns the key escaped for a URL path, since role names may contain almost any character. */
   ObjectKey key() {
     return new ObjectKey(escape(id.namespace()), escape(id.name()));
   }

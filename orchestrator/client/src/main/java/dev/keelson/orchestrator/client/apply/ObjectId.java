@@ -12,7 +12,7 @@ import java.util.Optional;
  * @param namespace empty for a cluster-scoped object
  */
 public record ObjectId(String group, String kind, String namespace, String name) {
-  /** With the namespace as it is written; {@link ServedKinds} corrects it for the scope of the kind. */
+  /** Takes the namespace as written; {@link ServedKinds} corrects it for the scope of the kind. */
   public static ObjectId of(JsonNode tree) {
     var object = ApiObject.of(tree);
     var kind = object.kind();
@@ -53,7 +53,7 @@ public record ObjectId(String group, String kind, String namespace, String name)
     return isCrd() || is("", "Namespace") || is("", "PersistentVolumeClaim") || is("", "PersistentVolume");
   }
 
-  /** Objects are applied in this order: first what others need, and last what could intercept their requests. */
+  /** Returns the apply order: prerequisites first, and objects that could intercept requests last. */
   public int stage() {
     if (isCrd() || is("", "Namespace")) {
       return 0;

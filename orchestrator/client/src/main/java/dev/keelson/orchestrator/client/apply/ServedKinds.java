@@ -15,7 +15,8 @@ import java.util.Optional;
 
 /**
  * Finds the resources of kinds through discovery. It reads only the groups that it is asked about, and each only once,
- * so a new CRD needs a new instance. A result is empty if the kind is not served.
+ * so a new CRD needs a new instance. A result is empty if the kind is not served. Only the thread that applies a
+ * manifest uses an instance.
  */
 public final class ServedKinds {
   private final ApiClient client;
@@ -25,12 +26,12 @@ public final class ServedKinds {
     this.client = client;
   }
 
-  /** For an object of a manifest. Without a namespace, a namespaced object is in {@code default}. */
+  /** Locates an object of a manifest. The namespace defaults to {@code default}. */
   public Optional<Location> locate(JsonNode object) {
     return locate(ApiObject.of(object).apiVersion(), ObjectId.of(object));
   }
 
-  /** In any version that is served. */
+  /** Locates an object in the first version that serves its kind. */
   public Optional<Location> locate(ObjectId id) {
     return id.group().isEmpty() ? locate("v1", id) : APIGroup.of(read("/apis/" + id.group())).versions().stream()
         .flatMap(version -> locate(version.groupVersion(), id).stream()).findFirst();

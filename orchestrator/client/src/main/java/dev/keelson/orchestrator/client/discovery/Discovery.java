@@ -26,7 +26,7 @@ import java.util.function.Predicate;
  * @param problems why a group could not be read, by its group and version
  */
 public record Discovery(List<ServedResource> resources, Map<String, String> problems) {
-  /** Other names for what the groups {@code apps} and {@code networking.k8s.io} keep. */
+  /** The group that only has aliases for resources of {@code apps} and {@code networking.k8s.io}. */
   private static final String ALIASES = "extensions";
 
   public Discovery {
@@ -34,7 +34,7 @@ public record Discovery(List<ServedResource> resources, Map<String, String> prob
     problems = Map.copyOf(problems);
   }
 
-  /** Throws as the client does when not even the groups can be read. */
+  /** Runs discovery. Throws the client's exception only if the list of groups cannot be read. */
   public static Discovery read(ApiClient client) {
     var reader = new Reader(client);
     reader.read("/api/v1", "", "v1");
@@ -47,7 +47,7 @@ public record Discovery(List<ServedResource> resources, Map<String, String> prob
     return new Discovery(reader.resources, reader.problems);
   }
 
-  /** The preferred one first. */
+  /** Returns the versions, the preferred one first. */
   private static Set<String> versions(APIGroup group) {
     var versions = new LinkedHashSet<String>();
     versions.add(group.preferredVersion().version());
@@ -55,7 +55,6 @@ public record Discovery(List<ServedResource> resources, Map<String, String> prob
     return versions;
   }
 
-  /** Those that are found and meet a condition. */
   public List<ServedResource> where(Predicate<ServedResource> condition) {
     return resources.stream().filter(condition).toList();
   }

@@ -13,7 +13,7 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Reads and writes the scale of objects of any kind, including custom resources. It caches which resource belongs to a
- * kind. Any thread.
+ * kind. Thread-safe.
  */
 public final class ScaledKinds {
   private static final List<ResourceType> USUAL = List.of(ResourceTypes.DEPLOYMENTS, ResourceTypes.REPLICA_SETS,
@@ -30,7 +30,7 @@ public final class ScaledKinds {
   }
 
   /**
-   * The resource of a kind, in the preferred version of its group.
+   * Returns the resource of a kind, in the preferred version of its group.
    *
    * @throws Refusal 404 if it is not served
    */
@@ -46,9 +46,9 @@ public final class ScaledKinds {
   }
 
   /**
-   * The Scale of an object.
+   * Reads the Scale of an object.
    *
-   * @throws Refusal 404 when there is no such object, or its kind has none
+   * @throws Refusal 404 when there is no such object, or its kind has no scale subresource
    */
   public Scale read(ResourceType type, ObjectKey key) {
     try {

@@ -1,10 +1,10 @@
 /**
  * Finds out which resources a server has.
  *
- * <p>Enter at {@link dev.keelson.orchestrator.client.discovery.Discovery}. Only {@link
- * dev.keelson.orchestrator.client.discovery.ScaledKinds} has state, which any thread may use.
+ * <p>Start at {@link dev.keelson.orchestrator.client.discovery.Discovery}. Only
+ * {@link dev.keelson.orchestrator.client.discovery.ScaledKinds} has state, which any thread may use.
  *
- * <p>Must not know: single kinds.
+ * <p>Must not know: individual kinds.
  */
 @NullMarked
 package dev.keelson.orchestrator.client.discovery;

@@ -76,9 +76,9 @@ public final class Election implements AutoCloseable {
   }
 
   /**
-   * Begins to stand.
+   * Joins the election.
    *
-   * @param work begins the leader's work, and gives what ends it
+   * @param work starts the leader's work, and returns the handle that stops it
    */
   public static Election start(ApiClient client, Candidate candidate, InstantSource clock,
       Supplier<AutoCloseable> work) {
@@ -86,8 +86,8 @@ public final class Election implements AutoCloseable {
   }
 
   /**
-   * The same with a task that runs each time the lease is acquired or renewed. If it returns false, this candidate
-   * cannot do the leader's work: it gives the lease back, and lets the others try first.
+   * Joins the election with a task that runs each time the lease is acquired or renewed. If it returns false, this
+   * candidate cannot do the leader's work: it gives the lease back, and lets the others try first.
    */
   public static Election start(ApiClient client, Candidate candidate, InstantSource clock,
       Supplier<AutoCloseable> work, BooleanSupplier afterRenewal) {
@@ -101,7 +101,7 @@ public final class Election implements AutoCloseable {
     return election;
   }
 
-  /** Ends the leader's work and gives the lease back, so that another can follow at once. */
+  /** Stops the leader's work and releases the lease, so that another candidate can take over at once. */
   @Override
   public void close() {
     worker.cancel();
@@ -114,7 +114,7 @@ public final class Election implements AutoCloseable {
     }
   }
 
-  /** A single failure must not leave the cluster without a leader. */
+  /** Runs one round and catches all exceptions, so that a single failure does not leave the cluster leaderless. */
   private Next attempt() {
     var paused = Duration.ofNanos(pausedUntilNanos - SystemTime.CLOCK.monotonicNanos());
     if (paused.isPositive()) {
@@ -191,7 +191,7 @@ public final class Election implements AutoCloseable {
     return since.equals(Instant.MIN) || !clock.instant().isBefore(since.plus(time));
   }
 
-  /** Whether the lease is ours now. */
+  /** Reads the lease and tries to acquire or renew it. Returns whether this candidate holds it now. */
   private boolean hold() {
     try {
       var found = client.find(Lease.TYPE, key);
@@ -241,8 +241,8 @@ public final class Election implements AutoCloseable {
   }
 
   /**
-   * Whether the leader's time is over. When that is near it is waited for, instead of looking again a retry later; a
-   * leader that renews meanwhile stays, since the lease is then not the one that is written over.
+   * Whether the holder's lease has expired. Waits for an expiry that is closer than the next retry. If the holder
+   * renews meanwhile, the takeover fails with a version conflict.
    */
   private boolean ends(Lease lease) {
     var end = seen.plus(leaseTime(lease));

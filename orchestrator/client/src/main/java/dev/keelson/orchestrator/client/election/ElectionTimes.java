@@ -7,11 +7,11 @@ import java.time.Duration;
  * all clocks run at about the same speed. Their absolute time does not matter.
  *
  * @param lease others wait this long after they last saw the leader renew
- * @param renewDeadline a leader that could not renew for so long is none any more
+ * @param renewDeadline a leader that cannot renew for this long steps down
  * @param retry the pause between attempts
  */
 public record ElectionTimes(Duration lease, Duration renewDeadline, Duration retry) {
-  /** What Kubernetes' programs have by default. */
+  /** The Kubernetes defaults. */
   public static final ElectionTimes USUAL =
       new ElectionTimes(Duration.ofSeconds(15), Duration.ofSeconds(10), Duration.ofSeconds(2));
 
@@ -22,7 +22,7 @@ public record ElectionTimes(Duration lease, Duration renewDeadline, Duration ret
     }
   }
 
-  /** How long a leader rests after it has renewed: half the deadline, so that it can fail and try again. */
+  /** Returns the pause after a renewal: half the deadline, which leaves time to retry a failed renewal. */
   Duration renewal() {
     return renewDeadline.dividedBy(2);
   }

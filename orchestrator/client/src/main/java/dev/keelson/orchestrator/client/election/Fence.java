@@ -8,7 +8,6 @@ import dev.keelson.orchestrator.client.ApiClient;
  * as those of {@link ApiClient}.
  */
 public interface Fence {
-  /** The current token. */
   long read();
 
   /** Replaces the token with a new one of this process, unless it has changed since it was read. */
@@ -17,6 +16,6 @@ public interface Fence {
   /** Whether a write was rejected because the token that was claimed last has been replaced. */
   boolean isLost();
 
-  /** A client whose writes depend on the token that was claimed last. A later claim does not revive it. */
+  /** Returns a client whose writes require the token claimed last. A later claim does not make it valid again. */
   ApiClient guard(ApiClient client);
 }

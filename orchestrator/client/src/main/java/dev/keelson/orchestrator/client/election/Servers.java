@@ -1,8 +1,7 @@
 package dev.keelson.orchestrator.client.election;
 
-/** What this server knows about the failures of the others. Any thread. */
+/** This server's view of which other servers have failed. Thread-safe. */
 public interface Servers {
-  /** How a server looks from here. */
   enum State {
     /** It responds, or this server cannot tell. */
     NOT_LOST,

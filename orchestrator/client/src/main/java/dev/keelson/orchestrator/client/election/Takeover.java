@@ -32,22 +32,22 @@ public final class Takeover {
     this.fence = fence;
   }
 
-  /** As client-go: only an expired Lease changes hands. */
+  /** Takes over only an expired Lease, as client-go does. */
   public static Takeover onExpiry() {
     return new Takeover(Optional.empty(), Optional.empty());
   }
 
-  /** For work that consists of writes to the API. */
+  /** Takes over early from a hung or down server. Suits work that consists of API writes, which can be fenced. */
   public static Takeover fenced(Servers servers, Fence fence) {
     return new Takeover(Optional.of(servers), Optional.of(fence));
   }
 
-  /** For work that cannot be fenced, and that does no harm on a server that is cut off. */
+  /** Takes over early from a down server. Suits work that cannot be fenced but is harmless on an isolated server. */
   public static Takeover whenDown(Servers servers) {
     return new Takeover(Optional.of(servers), Optional.empty());
   }
 
-  /** The client that the leader's work must use. To be called when that work starts. */
+  /** Returns the client that the leader's work must use. Call it when that work starts. */
   public ApiClient guard(ApiClient client) {
     return fence.map(each -> each.guard(client)).orElse(client);
   }
@@ -86,22 +86,23 @@ public final class Takeover {
   }
 
   /**
-   * Whether this candidate does the work while a full store lets nobody write the Lease. The holder goes on, and the
-   * server of the store's leader stands in if there is none or it is down. Work that consists of writes stops.
+   * Whether this candidate leads while a full store rejects all Lease writes. The holder continues. If there is no
+   * holder, the server whose member leads the store stands in; if the holder is down, any candidate may. Fenced work
+   * stops.
    */
   boolean leadsWhileStoreIsFull(Lease lease, String holder, String identity, Instant now) {
     return fence.isEmpty() && servers.isPresent()
         && (holder.isEmpty() ? servers.get().leadsStore() : holder.equals(identity) || isDue(lease, holder, now));
   }
 
-  /** This candidate has taken the Lease from another holder, or has lost it. */
+  /** Records that this candidate has taken the Lease from another holder, or has lost it. */
   void changedHands(Instant now) {
     patientUntil = now.plus(BACKOFF);
   }
 
   /**
-   * Writes the Lease, and then shuts out the former leader. The token is read first: a candidate that stalls in
-   * between, and loses the Lease meanwhile, must not shut out its successor.
+   * Writes the Lease, and then fences the former leader. The token is read first: a candidate that stalls in between,
+   * and loses the Lease meanwhile, must not fence its successor.
    */
   boolean acquire(BooleanSupplier writeLease) {
     long token = fence.map(Fence::read).orElse(0L);

@@ -19,7 +19,7 @@ public interface VirtualAddresses {
   /**
    * Takes part in the election of the holder until the result is closed.
    *
-   * @param client of this machine's API server, so that only a server that works can hold the address
+   * @param client a client of this machine's API server, so that only a server that works can hold the address
    * @throws dev.keelson.base.UserError if the address is new to the cluster and another machine uses it
    */
   AutoCloseable share(String address, String own, ApiClient client, Servers servers, InstantSource clock)

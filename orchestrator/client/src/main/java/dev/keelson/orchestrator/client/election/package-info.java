@@ -1,7 +1,7 @@
 /**
  * Leader election among several instances of a program, using a Lease.
  *
- * <p>Enter at {@link dev.keelson.orchestrator.client.election.Election}, whose worker owns the state.
+ * <p>Start at {@link dev.keelson.orchestrator.client.election.Election}, whose worker owns the state.
  *
  * <p>Must not know: what a leader does.
  */

@@ -11,8 +11,8 @@ import java.util.Set;
 
 /**
  * Limits and aggregates events, like client-go's correlator. It drops events if a source reports too many about an
- * object, combines events that differ only in their message after the tenth, and counts repeated ones. Owned by one
- * thread.
+ * object, combines events that differ only in their message after the tenth, and counts repeated ones. Only the worker
+ * "events" uses it.
  */
 final class Correlator {
   private final Map<Spam, Bucket> buckets = remembered();
@@ -25,7 +25,7 @@ final class Correlator {
 
     record Create(Same same, String message) implements Verdict {}
 
-    /** Written before under that name; its count is now so much. */
+    /** Updates the count of an existing Event. */
     record Count(Same same, Written written, String message) implements Verdict {}
   }
 
@@ -33,7 +33,7 @@ final class Correlator {
 
   record Family(EventSource source, Subject about, EventType type, String reason) {}
 
-  /** Events that are one, counted. */
+  /** The key of events that are counted as repetitions of one Event. */
   record Same(Family family, String part, String message) {}
 
   record Written(String name, int count) {}
@@ -88,7 +88,7 @@ final class Correlator {
     written.put(same, now);
   }
 
-  /** The event is gone: the next one is new. */
+  /** Forgets a deleted Event, so that the next occurrence creates a new one. */
   void forget(Same same) {
     written.remove(same);
   }

@@ -3,7 +3,7 @@ package dev.keelson.orchestrator.client.event;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.types.ApiObject;
 
-/** Records events about objects. Never blocks, never fails. */
+/** Records events about objects. Thread-safe; never blocks or fails. */
 @FunctionalInterface
 public interface EventRecorder {
   EventRecorder NONE = (_, _, _, _) -> { };
@@ -24,7 +24,7 @@ public interface EventRecorder {
    * Records an event about a part of an object. Implementations that do not distinguish parts record it about the
    * object.
    *
-   * @param fieldPath such as {@code spec.containers{web}}; empty for all of it
+   * @param fieldPath such as {@code spec.containers{web}}; empty for the whole object
    */
   default void recordPart(ObjectNode about, String fieldPath, EventType type, String reason, String message) {
     record(about, type, reason, message);

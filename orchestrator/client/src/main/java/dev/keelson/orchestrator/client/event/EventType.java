@@ -11,7 +11,6 @@ public enum EventType {
     this.text = text;
   }
 
-  /** As the field {@code type} has it. */
   public String text() {
     return text;
   }

@@ -44,7 +44,6 @@ public final class EventWriter implements AutoCloseable {
     return writer;
   }
 
-  /** The recorder of one component. */
   public EventRecorder recorder(EventSource source) {
     return new EventRecorder() {
       @Override
@@ -109,7 +108,7 @@ public final class EventWriter implements AutoCloseable {
       if (refused.reason() != Reason.NOT_FOUND) {
         throw refused;
       }
-      // Events are kept for an hour.
+      // The Event has expired: the server keeps events for an hour.
       correlator.forget(count.same());
       create(source, event, new Verdict.Create(count.same(), count.message()));
     }

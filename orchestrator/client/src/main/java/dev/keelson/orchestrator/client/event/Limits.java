@@ -4,22 +4,22 @@ import java.time.Duration;
 
 /** The limits of events; the same as in client-go's correlator. */
 final class Limits {
-  /** Events that wait to be written; more are dropped. */
+  /** The queue's capacity; further events are dropped. */
   static final int WAITING_MAX = 1_000;
 
-  /** What is remembered of events written, so that the same one counts up. */
+  /** The size of the LRU caches that recognize repeated events. */
   static final int REMEMBERED_MAX = 4_096;
 
-  /** A source may say so much about one object at once. */
+  /** The burst of events that one source may report about one object. */
   static final int BURST = 25;
 
-  /** And one more each time this has passed. */
+  /** The time after which the source may report one more event. */
   static final Duration REFILL = Duration.ofMinutes(5);
 
-  /** That many events that differ only in their message are combined. */
+  /** This many events that differ only in their message are combined. */
   static final int SIMILAR_MAX = 10;
 
-  /** After that they are recorded separately again. */
+  /** The pause after which similar events are recorded separately again. */
   static final Duration SIMILAR_WINDOW = Duration.ofMinutes(10);
 
   private Limits() {}

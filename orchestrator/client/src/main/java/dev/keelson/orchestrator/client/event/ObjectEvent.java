@@ -8,10 +8,10 @@ import java.time.Instant;
 /**
  * An event about one object.
  *
- * @param part of the object that is meant, such as {@code spec.containers{web}}; empty for all of it
+ * @param part the field path, such as {@code spec.containers{web}}; empty for the whole object
  */
 record ObjectEvent(Subject about, String part, EventType type, String reason, String message, Instant at) {
-  /** Events about objects of the cluster are kept in this namespace. */
+  /** Events about cluster-scoped objects are kept in this namespace. */
   private static final String CLUSTER_NAMESPACE = "default";
 
   /** The object, as an ObjectReference names it. */
@@ -22,7 +22,6 @@ record ObjectEvent(Subject about, String part, EventType type, String reason, St
           object.metadata().resourceVersion());
     }
 
-    /** Later versions of it are the same object. */
     Subject whateverVersion() {
       return new Subject(apiVersion, kind, namespace, name, uid, "");
     }
@@ -32,7 +31,7 @@ record ObjectEvent(Subject about, String part, EventType type, String reason, St
     return about.namespace().isEmpty() ? CLUSTER_NAMESPACE : about.namespace();
   }
 
-  /** The Event to create; its name has the moment in it, as upstream's has. */
+  /** Builds the Event. Its name contains the timestamp, as in client-go. */
   Event event(EventSource source, String text) {
     var time = Times.seconds(at);
     var event = Event.empty();

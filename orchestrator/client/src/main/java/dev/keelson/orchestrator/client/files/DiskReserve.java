@@ -10,7 +10,7 @@ public final class DiskReserve {
 
   private DiskReserve() {}
 
-  /** The bytes that must stay free on the disk of an existing directory. */
+  /** Returns the bytes that must stay free on the disk of an existing directory. */
   public static long of(Path directory) {
     return Math.clamp(directory.toFile().getTotalSpace() / 10, BYTES_MIN, BYTES_MAX);
   }
@@ -20,7 +20,7 @@ public final class DiskReserve {
     require(directory, bytes, 0);
   }
 
-  /** The same with a reserve of at least {@code reserveMin} bytes. */
+  /** Checks the space with a reserve of at least {@code reserveMin} bytes. */
   public static void require(Path directory, long bytes, long reserveMin) throws IOException {
     long free = directory.toFile().getUsableSpace();
     long reserve = Math.max(reserveMin, of(directory));

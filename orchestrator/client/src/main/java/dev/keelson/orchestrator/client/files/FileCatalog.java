@@ -53,7 +53,7 @@ public record FileCatalog(ApiClient client) {
     }
   }
 
-  /** Ignores names that it does not have. */
+  /** Removes entries, ignoring unknown names. */
   public void remove(Collection<String> names) {
     var patch = ConfigMap.empty();
     names.forEach(name -> patch.editData().putNull(key(name)));
@@ -62,7 +62,7 @@ public record FileCatalog(ApiClient client) {
     }
   }
 
-  /** The keys of a ConfigMap cannot contain slashes or colons. */
+  /** Hashes the name, because ConfigMap keys cannot contain slashes or colons. */
   private static String key(String name) {
     return Sha256.hex(name).substring(0, 32);
   }

@@ -17,13 +17,13 @@ import java.util.concurrent.atomic.AtomicBoolean;
 
 /** Transfers shared files in pieces. Each is an ordinary API request, with the usual limits of time and memory. */
 public record FileClient(Transport transport) {
-  /** Followed by the file's checksum. */
+  /** The path prefix, to which the file's checksum is appended. */
   public static final String PATH = "/keelson/v1/files/";
   public static final String CONTENT_TYPE = "application/octet-stream";
-  /** The response to a piece of a file that the server has already. */
+  /** The status for an uploaded piece if the server already has the file. */
   public static final int ALREADY_STORED = 200;
 
-  /** Below the API server's limit for a request body. */
+  /** The piece size, which is below the API server's limit for a request body. */
   private static final int UPLOAD_PIECE_BYTES = 2 << 20;
   private static final Backoff POLLING = new Backoff(Duration.ofMillis(20), Duration.ofSeconds(1));
 
@@ -66,7 +66,7 @@ public record FileClient(Transport transport) {
     return List.of(RecordJson.decode(answer.body(), ServerCopy[].class));
   }
 
-  /** Gives the target this content, atomically. After a failure, another call resumes the transfer. */
+  /** Downloads the file and replaces the target atomically. After a failure, another call resumes the transfer. */
   public void download(SharedFile file, Path target) throws IOException, InterruptedException {
     if (!file.matches(target)) {
       new PartialFile(file, target).complete(source(Scope.CLUSTER));

@@ -9,7 +9,7 @@ import java.util.TreeMap;
 /**
  * A node's progress with the shared images, in an annotation of its Node. It only informs the administrator.
  *
- * @param version of the catalog
+ * @param version the catalog's version
  * @param done whether the node has tried every image of that version
  * @param failures the causes, by the name of the image
  */
@@ -18,7 +18,7 @@ public record ImageReport(String version, boolean done, Map<String, String> fail
 
   private static final int CAUSE_LENGTH_MAX = 400;
 
-  /** A first line with the version and the state, and one line for each failure. */
+  /** Returns a line with the version and the state, followed by one line for each failure. */
   public String text() {
     var text = new StringBuilder(version + (done ? " done" : " importing"));
     new TreeMap<>(failures).forEach((image, cause) -> text.append("\n" + image + " " + printable(cause)));

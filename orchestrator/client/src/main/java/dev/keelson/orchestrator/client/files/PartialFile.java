@@ -17,7 +17,9 @@ public record PartialFile(SharedFile file, Path target) {
   /** Where the pieces come from. */
   @FunctionalInterface
   public interface Source {
-    /** Some bytes from that position. With {@code suspect}, the server also verifies its copy in the background. */
+    /**
+     * Returns some bytes from the offset. With {@code suspect}, the server also verifies its copy in the background.
+     */
     byte[] piece(SharedFile file, long offset, boolean suspect) throws IOException, InterruptedException;
   }
 
@@ -36,7 +38,7 @@ public record PartialFile(SharedFile file, Path target) {
     }
     var directory = Files.createDirectories(target.toAbsolutePath().resolveSibling(""));
     try {
-      // For each piece, because others write to the disk too.
+      // Checked for each piece, because other processes write to the disk too.
       DiskReserve.require(directory, file.size() - received());
       if (Files.notExists(draft())) {
         Files.createFile(draft(), PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));

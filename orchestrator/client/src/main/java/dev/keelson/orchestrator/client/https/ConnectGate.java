@@ -9,14 +9,14 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets one request open the connection while the others wait. Until it has a connection, the JDK's client opens one
- * for each request, so a restarted server would get a TLS handshake from every informer of every node. Any thread.
+ * Lets one request open the connection while the others wait. Until it has a connection, the JDK's client opens one for
+ * each request, so a restarted server would get a TLS handshake from every informer of every node. Thread-safe.
  */
 final class ConnectGate {
   private final Duration turn;
   private volatile boolean connected;
 
-  // From here on: guarded by the lock.
+  // Guarded by this.
   private boolean trying;
   private long triedNanos;
   private long failures;
@@ -26,7 +26,9 @@ final class ConnectGate {
     T run() throws IOException, InterruptedException;
   }
 
-  /** @param turn after which one more request goes ahead, because the first may be a slow one */
+  /**
+   * @param turn the time after which another request may go ahead, because the first may be slow
+   */
   ConnectGate(Duration turn) {
     this.turn = turn;
   }
@@ -47,12 +49,12 @@ final class ConnectGate {
     }
   }
 
-  /** The connection has been lost outside a request, as under a watch. */
+  /** Records that the connection was lost outside a request, for example during a watch. */
   void disconnected() {
     connected = false;
   }
 
-  /** Returns false if another has connected. Shares its failure to connect: this request was never sent either. */
+  /** Returns false if another request has connected. Rethrows its failure to connect, which applies here too. */
   private synchronized boolean awaitTurn() throws IOException, InterruptedException {
     long failuresBefore = failures;
     while (!connected) {

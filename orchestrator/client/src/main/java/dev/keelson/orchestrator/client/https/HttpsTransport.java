@@ -24,26 +24,26 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 
 /**
- * Sends requests to one server over a shared HTTP/2 connection. Any number of virtual threads.
+ * Sends requests to one server over a shared HTTP/2 connection. Thread-safe.
  *
  * <p>A machine without power does not close its connections, and waiting requests would never notice. So when nothing
  * has been received while a request waits, the connection is tested, and closed with all its requests if the test
  * fails. The worker "https-watchdog" does that, and is the only one to replace the client.
  */
 public final class HttpsTransport implements Transport, AutoCloseable {
-  /** For opening a connection, and for testing a silent one. */
+  /** The timeout for opening a connection, and for testing a silent one. */
   private static final Duration CONNECT_MAX = Duration.ofSeconds(10);
 
-  /** Longer than the server takes for any request except a watch. */
+  /** The response timeout, longer than the server's own for any request except a watch. */
   private static final Duration ANSWER_MAX = Duration.ofSeconds(65);
 
-  /** Fewer than the streams that a server allows a connection, since watches need some too. */
+  /** Stays below the server's limit of streams per connection, since watches need streams too. */
   private static final int IN_FLIGHT_MAX = 64;
 
-  /** Together with {@link #CONNECT_MAX} shorter than a node may miss its heartbeats. */
+  /** This plus {@link #CONNECT_MAX} must be shorter than the time for which a node may miss heartbeats. */
   private static final Duration SILENCE_MAX = Duration.ofSeconds(15);
 
-  /** Short beside the 28 s of a fencing lease, whose renewal may wait for it. */
+  /** Must be much shorter than the 28 s of a fencing lease, whose renewal may wait this long. */
   private static final Duration FIRST_RESPONSE_MAX = Duration.ofSeconds(3);
 
   private final Kubeconfig config;
@@ -52,7 +52,7 @@ public final class HttpsTransport implements Transport, AutoCloseable {
   private final Duration connectMax;
   private final Semaphore inFlight = new Semaphore(IN_FLIGHT_MAX);
 
-  /** Requests without an answer, and answers that are still read. */
+  /** The number of requests that await a response, plus the responses still being read. */
   private final AtomicInteger pending = new AtomicInteger();
 
   private final ConnectGate gate = new ConnectGate(FIRST_RESPONSE_MAX);
@@ -61,7 +61,9 @@ public final class HttpsTransport implements Transport, AutoCloseable {
   private volatile boolean responded;
   private volatile boolean closed;
 
-  /** @param program the User-Agent, which also becomes the manager of the fields that it writes */
+  /**
+   * @param program the User-Agent, which also becomes the field manager's name
+   */
   public HttpsTransport(Kubeconfig config, String program) {
     this(config, program, SILENCE_MAX);
   }
@@ -79,7 +81,10 @@ public final class HttpsTransport implements Transport, AutoCloseable {
     this.watchdog = Workers.SYSTEM.named("https-watchdog").firstAfter(silenceMax).repeat(silenceMax, this::checkAlive);
   }
 
-  /** For a user who waits longer: on a slow machine, a TLS handshake or an upload can exceed the usual limits. */
+  /**
+   * Returns a transport with longer timeouts. On a slow machine, a TLS handshake or an upload can exceed the usual
+   * limits.
+   */
   public static HttpsTransport patient(Kubeconfig config, String program, Duration limit) {
     return new HttpsTransport(config, program, longer(SILENCE_MAX, limit), longer(CONNECT_MAX, limit),
         new ServerAddress(config.server()));
@@ -129,7 +134,7 @@ public final class HttpsTransport implements Transport, AutoCloseable {
     return probe("/readyz", limit);
   }
 
-  /** Like {@link #isReady}, but also true for a server that is about to shut down. */
+  /** Whether the server is ready, ignoring that it may be about to shut down. */
   CompletableFuture<Boolean> isServing(Duration limit) {
     return probe("/readyz?exclude=shutdown", limit);
   }

@@ -36,7 +36,6 @@ import javax.net.ssl.TrustManager;
 public record Kubeconfig(String server, SSLContext tls, Optional<String> token) {
   private static final String INVALID_TOKEN = "a token must be one line of printable ASCII";
 
-  /** The same credentials for another server of the cluster. */
   public Kubeconfig withServer(String url) {
     return new Kubeconfig(url, tls, token);
   }
@@ -52,7 +51,7 @@ public record Kubeconfig(String server, SSLContext tls, Optional<String> token) 
   }
 
   /**
-   * Reads the address of the server, for another user than the file's.
+   * Reads the server from the file, but authenticates with the token.
    *
    * @throws IOException that names the file and what is missing in it
    */
@@ -61,7 +60,7 @@ public record Kubeconfig(String server, SSLContext tls, Optional<String> token) 
   }
 
   /**
-   * By which the server is known; empty if the file does not say it.
+   * Returns the CAs that verify the server; empty if the file names none.
    *
    * @throws IOException that names the file and what is missing in it
    */
@@ -177,13 +176,13 @@ public record Kubeconfig(String server, SSLContext tls, Optional<String> token) 
           "certificate-authority", cluster.certificateAuthority(), cluster.certificateAuthorityDataText());
     }
 
-    /** None if the setting is absent. */
+    /** Returns an empty list if the setting is absent. */
     List<X509Certificate> certificates(String name, String file, String data) throws IOException {
       var pem = pem(name, file, data);
       return pem.isEmpty() ? List.of() : Certificates.parse(pem.get());
     }
 
-    /** From the kubeconfig itself or from a file that it refers to. */
+    /** Reads PEM data from the kubeconfig itself or from a file that it refers to. */
     Optional<PemText> pem(String name, String file, String data) throws IOException {
       var key = name + "-data";
       if (data.isEmpty()) {
@@ -201,7 +200,7 @@ public record Kubeconfig(String server, SSLContext tls, Optional<String> token) 
       return source.error(line(key), cause);
     }
 
-    /** The line that gives the key a value; 0 if there are several, since the entry that is meant is not known. */
+    /** Returns the line that sets the key, or 0 unless there is exactly one such line. */
     private int line(String key) {
       var setting = Pattern.compile("(^|[\\s\"{,])" + key + "\"?:\\s*[^\\s{#]").asPredicate();
       var lines = source.lines();

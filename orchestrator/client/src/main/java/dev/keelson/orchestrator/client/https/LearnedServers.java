@@ -6,7 +6,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
-/** What all {@link ServerRing}s of a program know about its cluster's servers beyond their kubeconfigs. Any thread. */
+/** The server URLs that a program has learned at run time, shared by all its {@link ServerRing}s. Thread-safe. */
 public final class LearnedServers {
   private volatile List<String> urls = List.of();
   private volatile Optional<String> preferred = Optional.empty();
@@ -26,7 +26,7 @@ public final class LearnedServers {
     return replacement;
   }
 
-  /** They get the credentials of the first kubeconfig, and must present a certificate of its CA. */
+  /** Sets the servers. They get the credentials of the first kubeconfig, and must present a certificate of its CA. */
   public void set(List<String> urls) {
     this.urls = List.copyOf(urls);
   }

@@ -17,7 +17,7 @@ import javax.net.ssl.SSLException;
 
 /**
  * Chooses among the addresses of a server's host name. The JDK's HTTP client connects only to the first, so if that is
- * unreachable, another one replaces the name in the URLs. TLS still verifies the name. Any thread.
+ * unreachable, another one replaces the name in the URLs. TLS still verifies the name. Thread-safe.
  */
 public final class ServerAddress {
   private static final int HTTPS_PORT = 443;
@@ -57,7 +57,7 @@ public final class ServerAddress {
         .sslParameters(parameters);
   }
 
-  /** Empty for an IP address, and for a malformed URL, which the first request reports. */
+  /** Returns empty for an IP address, and for a malformed URL, which the first request reports. */
   private Optional<SNIHostName> hostName() {
     try {
       return Optional.ofNullable(URI.create(url).getHost()).filter(host -> !host.matches("[\\d.]+|\\[.*"))

@@ -35,16 +35,16 @@ import org.slf4j.LoggerFactory;
  * that has lost its quorum, and it causes no switching while the whole cluster is slow or down.
  *
  * <p>A server that shuts down is kept until it ends the connection. A switch interrupts the watches for a second or
- * two, and in just that time a node has to learn that pods must not be sent to this server any more.
+ * two, and during exactly that time a node has to learn that pods must not be sent to this server any more.
  *
  * <p>A failed write is repeated on the new server only if it was never sent; otherwise the caller decides.
  *
- * <p>Any thread may send. Any thread may also switch servers, while it holds the lock {@code checking}.
+ * <p>Thread-safe. Request threads and the worker "server-monitor" switch servers under the lock {@code checking}.
  */
 public final class ServerRing implements Transport, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(ServerRing.class);
 
-  /** The interval of the monitor, and the time that a server gets before others are tried. Above a Raft election. */
+  /** The monitor's interval, and the wait for a server before others are tried. Longer than a Raft election. */
   private static final Duration PERIOD = Duration.ofSeconds(2);
 
   /** Periods without a response after which a connection that only has watches is checked. */
@@ -85,14 +85,14 @@ public final class ServerRing implements Transport, AutoCloseable {
   /**
    * Reads the current contexts of these files, the preferred server first.
    *
-   * @param program the manager of the fields that it writes: {@code kubelet}
+   * @param program the field manager's name, such as {@code kubelet}
    * @throws IOException that names the file and the problem
    */
   public static ServerRing read(List<Path> kubeconfigs, String program) throws IOException {
     return read(kubeconfigs, new LearnedServers(), program);
   }
 
-  /** The same with further servers, which may change at any time. */
+  /** Reads the files, and also uses the learned servers, which may change at any time. */
   public static ServerRing read(List<Path> kubeconfigs, LearnedServers learned, String program) throws IOException {
     var configs = new ArrayList<Kubeconfig>();
     for (var file : kubeconfigs) {
@@ -101,7 +101,7 @@ public final class ServerRing implements Transport, AutoCloseable {
     return start(configs, learned, program, PERIOD);
   }
 
-  /** The same servers, with the user of the token. */
+  /** Reads the servers from the files, but authenticates with the token. */
   public static ServerRing read(List<Path> kubeconfigs, LearnedServers learned, String program, String token)
       throws IOException {
     var configs = new ArrayList<Kubeconfig>();
@@ -209,7 +209,7 @@ public final class ServerRing implements Transport, AutoCloseable {
     }
   }
 
-  /** The first of the other servers that is ready, unless this one still serves. */
+  /** Returns the first other server that is ready, unless the current one still serves. */
   private Optional<HttpsTransport> replacement(HttpsTransport server, Duration patience) {
     var configs = servers().stream().filter(config -> !config.server().equals(server.url())).toList();
     if (configs.isEmpty()) {
@@ -243,7 +243,7 @@ public final class ServerRing implements Transport, AutoCloseable {
     learned.prefer(next.url());
     old.close();
     learned.suspect(old.url()::equals); // a ring that only has watches would notice many seconds later
-    if (closed) { // during the check
+    if (closed) { // closed during the check
       next.close();
     }
   }

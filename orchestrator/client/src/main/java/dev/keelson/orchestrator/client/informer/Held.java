@@ -7,9 +7,9 @@ import dev.keelson.orchestrator.object.ObjectKey;
 import dev.keelson.orchestrator.types.ApiObject;
 import java.util.UUID;
 
-/** An object in an index. Of most, nobody here knows more than who they are, and that takes a tenth of a tree. */
+/** An object in an index. Most are trimmed to their identity, which takes a tenth of the memory of a tree. */
 sealed interface Held {
-  /** For reading only. */
+  /** Returns the object, which must not be modified. */
   ObjectNode object();
 
   static Held of(ObjectKey key, ObjectNode object) {
@@ -20,20 +20,19 @@ sealed interface Held {
     return named.object().equals(object) ? named : new Whole(object);
   }
 
-  /** A tree. */
   record Whole(ObjectNode object) implements Held {}
 
   /**
-   * Who an object is, and nothing more.
+   * Only the identity of an object.
    *
-   * @param apiVersion shared by all of a resource, like {@code kind}
+   * @param apiVersion one instance for all objects of a resource, like {@code kind}
    */
   record Named(JsonNode apiVersion, JsonNode kind, ObjectKey key, long uidHigh, long uidLow, long version)
       implements Held {
     private static final int FIELDS = 3;
     private static final UUID NONE = new UUID(0, 0);
 
-    /** Of what is there; the rest is lost. */
+    /** Extracts the identity and drops all other fields. */
     static Named of(ObjectKey key, ObjectNode object) {
       var uid = uid(ApiObject.of(object).uid());
       return new Named(object.path("apiVersion"), object.path("kind"), key, uid.getMostSignificantBits(),

@@ -21,7 +21,7 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** The objects of an informer with their indexes, guarded by one lock. */
+/** The objects of an informer with their indexes. Thread-safe. */
 final class IndexedObjects implements Indexer {
   private final ReentrantLock lock = new ReentrantLock();
   private final Map<ObjectKey, Held> byKey = new HashMap<>();
@@ -32,7 +32,7 @@ final class IndexedObjects implements Indexer {
   private final LazyIndex bySelector = new LazyIndex(byKey, Labels::selector, ObjectKey::namespace);
   private final LazyIndex byUid = new LazyIndex(byKey, object -> Map.of("", ApiObject.of(object).uid()), _ -> "");
 
-  /** Returns what was there. */
+  /** Returns the previous object. */
   Optional<ObjectNode> put(ObjectNode object) {
     lock.lock();
     try {
@@ -53,7 +53,7 @@ final class IndexedObjects implements Indexer {
     }
   }
 
-  /** Returns what was there. */
+  /** Returns the previous object. */
   Optional<ObjectNode> remove(ObjectKey key) {
     lock.lock();
     try {
@@ -194,7 +194,7 @@ final class IndexedObjects implements Indexer {
     return all;
   }
 
-  /** Namespaces are few. */
+  /** Interns the namespace, since many objects share it. */
   private static ObjectKey key(ObjectNode object) {
     var metadata = ApiObject.of(object).metadata();
     return new ObjectKey(metadata.namespace().intern(), metadata.name());

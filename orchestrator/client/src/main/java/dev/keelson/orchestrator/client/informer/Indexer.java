@@ -10,12 +10,12 @@ import java.util.Optional;
 
 /**
  * The cached objects of a resource, without their managedFields. They may be older than those on the server. They are
- * shared and frozen, so change a {@code deepCopy}. Any thread.
+ * shared and frozen, so change a {@code deepCopy}. Thread-safe.
  */
 public interface Indexer {
   Optional<ObjectNode> get(ObjectKey key);
 
-  /** In no promised order. */
+  /** Returns all objects, in no particular order. */
   List<ObjectNode> all();
 
   List<ObjectNode> inNamespace(String namespace);
@@ -24,12 +24,12 @@ public interface Indexer {
     return all().size();
   }
 
-  /** Those of a namespace that have all these labels. Without an index, a walk over the namespace. */
+  /** Returns the objects of a namespace that have all these labels. */
   default List<ObjectNode> labelled(String namespace, Map<String, String> labels) {
     return inNamespace(namespace).stream().filter(object -> Labels.hasAll(object, labels)).toList();
   }
 
-  /** The Services of a namespace whose selector is not empty, and matches these labels. */
+  /** Returns the Services of a namespace whose selector is not empty and matches these labels. */
   default List<ObjectNode> selecting(String namespace, Map<String, String> labels) {
     return inNamespace(namespace).stream().filter(service -> Labels.selects(service, labels)).toList();
   }
@@ -38,16 +38,16 @@ public interface Indexer {
     return all().stream().anyMatch(object -> ApiObject.of(object).uid().equals(uid));
   }
 
-  /** Those that the owner of this uid controls: with an owner reference whose {@code controller} is true. */
+  /** Returns the objects whose controller reference has this UID. */
   List<ObjectNode> controlledBy(String ownerUid);
 
-  /** Those that name the owner of this uid, in charge or not. Without an index, a walk over all. */
+  /** Returns the objects with any owner reference to this UID. */
   default List<ObjectNode> ownedBy(String ownerUid) {
     return all().stream().filter(object -> ApiObject.of(object).metadata().ownerReferences().stream()
         .anyMatch(owner -> owner.uid().equals(ownerUid))).toList();
   }
 
-  /** Those whose {@code spec.nodeName} is this: the pods of a node. Without an index, a walk over all. */
+  /** Returns the pods whose {@code spec.nodeName} is this node. */
   default List<ObjectNode> onNode(String node) {
     return all().stream().filter(object -> Pod.of(object).spec().nodeName().equals(node)).toList();
   }

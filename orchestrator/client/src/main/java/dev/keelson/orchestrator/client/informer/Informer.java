@@ -39,14 +39,14 @@ import org.slf4j.LoggerFactory;
 public final class Informer implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Informer.class);
 
-  /** As client-go: a server that comes back is not asked by all at once. */
+  /** The first retry delay, as in client-go. With jitter, it keeps clients from flooding a restarted server. */
   private static final Duration PAUSE_MIN = Duration.ofMillis(800);
 
   private static final Duration PAUSE_MAX = Duration.ofSeconds(30);
-  /** While the API is down: such attempts cost it nothing, and work must resume within seconds when it is back. */
+  /** The longest delay while the API is down: attempts cost it nothing, and work must resume within seconds. */
   private static final Duration OUTAGE_PAUSE_MAX = Duration.ofSeconds(2);
 
-  /** After a broken watch: the client may have switched servers, and must learn of the dead one's endpoints soon. */
+  /** The delay after a broken watch. It is short, so that a dead server's endpoints are dropped soon. */
   private static final Duration RECONNECT_PAUSE = Duration.ofMillis(300);
 
   /** Longer lists get the usual pause, because all nodes of a large cluster would request them at once. */
@@ -81,13 +81,13 @@ public final class Informer implements AutoCloseable {
     this.worker = Workers.SYSTEM.named("informer").build(this::listAndWatch);
   }
 
-  /** Starts listing; what it knows is complete once {@link #synced} is. */
+  /** Starts listing; the cache is complete once {@link #synced} is. */
   public static Informer start(ApiClient client, ResourceType type, Selection selection, RandomGenerator random) {
     return start(client, type, selection, random, _ -> { }, _ -> true);
   }
 
   /**
-   * The same for many large objects of which only parts are needed.
+   * Starts an informer that caches only parts of each object.
    *
    * @param trimming removes unused parts from each; names and versions must stay
    */
@@ -108,7 +108,7 @@ public final class Informer implements AutoCloseable {
     return objects;
   }
 
-  /** Completes when all that there was at the start is known. */
+  /** Completes when the first list is in the cache. */
   public CompletableFuture<Void> synced() {
     return synced;
   }
@@ -143,7 +143,7 @@ public final class Informer implements AutoCloseable {
     } catch (Unreachable broken) {
       LOG.debug("{}: {}", type, broken.getMessage());
       boolean soon = !version.isEmpty() && objects.size() <= RECONNECT_OBJECTS_MAX;
-      // The store may be restored meanwhile and pass this version again, so that no server could tell.
+      // Lists again: a restored store may reach this version with other content, which no server could detect.
       version = "";
       return backOff(soon ? RECONNECT_PAUSE : OUTAGE_PAUSE_MAX);
     } catch (RuntimeException broken) {
@@ -184,7 +184,7 @@ public final class Informer implements AutoCloseable {
     for (var object : page.items()) {
       gone.remove(ObjectKey.of(object));
       var known = objects.get(ObjectKey.of(object));
-      // Not by version: after a restore of the store, the same one may stand for other content.
+      // Compares content: after a restore of the store, the same version may stand for different content.
       if (known.isEmpty() || !Trees.same(known.get(), object)) {
         put(FrozenTrees.freeze(object));
       }
@@ -223,7 +223,7 @@ public final class Informer implements AutoCloseable {
     pause = PAUSE_MIN;
   }
 
-  /** The object itself if possible: in a server's process, it is then the same instance as in the watch cache. */
+  /** Avoids a copy if possible, so that in a server's process the instance is shared with the watch cache. */
   private ObjectNode trimmed(ObjectNode object) {
     if (keptWhole.test(object) && !ApiObject.of(object).metadata().hasManagedFields()) {
       return FrozenTrees.freeze(object);
@@ -242,13 +242,13 @@ public final class Informer implements AutoCloseable {
     return FrozenTrees.freeze(object);
   }
 
-  /** Nobody here reads who wrote which field, and that is often half of an object. */
+  /** Also drops managedFields, which no listener reads and which are often half of an object. */
   private void trim(ObjectNode object) {
     ApiObject.of(object).editMetadata().removeManagedFields();
     trimming.accept(object);
   }
 
-  /** Another object under a known name, after a gap, is no change of the old one: that has gone. */
+  /** Stores an object. If its UID differs from the cached one, listeners first see the old object deleted. */
   private void put(ObjectNode object) {
     var key = ObjectKey.of(object);
     var uid = ApiObject.of(object).uid();
@@ -270,10 +270,7 @@ public final class Informer implements AutoCloseable {
     }
   }
 
-  /**
-   * The object is already stored and will not be reported again, so a failing listener must not keep it from the
-   * others.
-   */
+  /** Notifies all listeners even if one fails, because the change will not be reported again. */
   private void publish(Optional<ObjectNode> before, Optional<ObjectNode> after) {
     for (var listener : listeners) {
       try {

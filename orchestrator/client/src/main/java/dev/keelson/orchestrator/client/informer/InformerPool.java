@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.random.RandomGenerator.SplittableGenerator;
 
-/** Shares the informers of a process, so that controllers and scheduler use the same indexes. Guarded by one lock. */
+/** Shares the informers of a process, so that controllers and scheduler use the same indexes. Thread-safe. */
 public final class InformerPool {
   private final ApiClient client;
   private final SplittableGenerator random;
@@ -19,16 +19,16 @@ public final class InformerPool {
   private final Set<PooledInformers> users = new HashSet<>();
 
   /**
-   * Nothing is followed yet.
+   * Creates a pool whose informers start on first use.
    *
-   * @param client may list and watch whatever is asked for
+   * @param client needs permission to list and watch every requested resource
    */
   public InformerPool(ApiClient client, SplittableGenerator random) {
     this.client = client;
     this.random = random;
   }
 
-  /** For one more user. */
+  /** Returns a new user's handle on the pool. */
   public Informers open() {
     var informers = new PooledInformers(this);
     lock.lock();
@@ -54,7 +54,7 @@ public final class InformerPool {
     }
   }
 
-  /** The informer ends if nobody else uses it. */
+  /** Releases one informer, and stops it if it has no other user. */
   void leave(PooledInformers user, ResourceType type) {
     lock.lock();
     try {
@@ -71,7 +71,7 @@ public final class InformerPool {
     }
   }
 
-  /** The informers end with their last user. */
+  /** Removes a user, and stops all informers if it was the last. */
   void leave(PooledInformers user) {
     lock.lock();
     try {

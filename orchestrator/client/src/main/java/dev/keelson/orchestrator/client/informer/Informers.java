@@ -5,9 +5,9 @@ import dev.keelson.orchestrator.types.ApiObject;
 import dev.keelson.orchestrator.types.ObjectType;
 import java.util.concurrent.CompletableFuture;
 
-/** The informers that one component uses. Closing it removes its listeners. Any thread. */
+/** The informers that one component uses. Closing it removes its listeners. Thread-safe. */
 public interface Informers extends AutoCloseable {
-  /** What is known of a resource; it begins to fill with the first call. */
+  /** Returns the cache of a resource. The first call starts its informer. */
   Indexer of(ResourceType type);
 
   default <T extends ApiObject> Lister<T> of(ObjectType<T> type) {
@@ -21,10 +21,10 @@ public interface Informers extends AutoCloseable {
     listen(ResourceType.of(type), Listener.of(type, listener));
   }
 
-  /** Forgets what is known of a resource, and tells no listener of it any more. */
+  /** Releases the cache of a resource, and removes this component's listeners from it. */
   void leave(ResourceType type);
 
-  /** Completes when everything that was asked for so far is known. */
+  /** Completes when all caches requested so far have synced. */
   CompletableFuture<Void> synced();
 
   @Override

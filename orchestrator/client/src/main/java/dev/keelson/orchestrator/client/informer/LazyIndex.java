@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.function.Function;
 
 /**
- * Finds the keys of objects by pairs of texts, such as their labels. It is built by its first query, because most
+ * Finds the keys of objects by name-value pairs, such as their labels. It is built by its first query, because most
  * informers get none. Guarded by its owner's lock.
  */
 final class LazyIndex {
@@ -48,7 +48,7 @@ final class LazyIndex {
         keys.computeIfAbsent(new Term(scope.apply(key), name, value), _ -> HashSet.newHashSet(1)).add(key));
   }
 
-  /** For reading only, and only until the next change. */
+  /** Returns a live set that must not be modified, and is valid only until the next change. */
   Set<ObjectKey> find(String inScope, String name, String value) {
     if (!built) {
       built = true;

@@ -6,7 +6,7 @@ import dev.keelson.orchestrator.types.ObjectType;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** Is notified of changes, one at a time and in order. It must return quickly, because others wait. */
+/** Receives changes, one at a time and in order. It must return quickly, because it blocks the informer. */
 @FunctionalInterface
 public interface Listener {
   static <T extends ApiObject> Listener of(ObjectType<T> type, ObjectListener<T> listener) {

@@ -12,7 +12,7 @@ import java.util.RandomAccess;
 
 /**
  * The cached objects of one kind: an {@link Indexer} with types. They are shared and frozen, so change a {@code copy}.
- * The lists cannot be changed either. Any thread.
+ * The lists cannot be changed either. Thread-safe.
  */
 public final class Lister<T extends ApiObject> {
   private final ObjectType<T> type;
@@ -36,7 +36,7 @@ public final class Lister<T extends ApiObject> {
     return indexer.get(key).map(type::view);
   }
 
-  /** In no promised order. */
+  /** Returns all objects, in no particular order. */
   public List<T> all() {
     return new Views(indexer.all());
   }
@@ -49,27 +49,25 @@ public final class Lister<T extends ApiObject> {
     return indexer.size();
   }
 
-  /** Those of a namespace that have all these labels. */
+  /** Returns the objects of a namespace that have all these labels. */
   public List<T> labelled(String namespace, Map<String, String> labels) {
     return new Views(indexer.labelled(namespace, labels));
   }
 
-  /** The Services of a namespace whose selector is not empty, and matches these labels. */
+  /** Returns the Services of a namespace whose selector is not empty and matches these labels. */
   public List<T> selecting(String namespace, Map<String, String> labels) {
     return new Views(indexer.selecting(namespace, labels));
   }
 
-  /** Those whose controller has this uid. */
   public List<T> controlledBy(String ownerUid) {
     return new Views(indexer.controlledBy(ownerUid));
   }
 
-  /** Those that name the owner of this uid, as their controller or not. */
+  /** Returns the objects with any owner reference to this UID. */
   public List<T> ownedBy(String ownerUid) {
     return new Views(indexer.ownedBy(ownerUid));
   }
 
-  /** Those whose {@code spec.nodeName} is this. */
   public List<T> onNode(String node) {
     return new Views(indexer.onNode(node));
   }

@@ -8,7 +8,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** One user's share of an {@link InformerPool}. An informer stops when nobody uses it any more. Any thread. */
+/** One user's share of an {@link InformerPool}. An informer stops when nobody uses it any more. Thread-safe. */
 final class PooledInformers implements Informers {
   private final InformerPool pool;
 
@@ -41,7 +41,7 @@ final class PooledInformers implements Informers {
     return CompletableFuture.allOf(used.keySet().stream().map(Informer::synced).toArray(CompletableFuture[]::new));
   }
 
-  /** The pool: under its lock, so that nobody else ends the informer before. */
+  /** Called under the pool's lock, so that no other user stops the informer first. */
   void use(Informer informer) {
     used.computeIfAbsent(informer, _ -> new CopyOnWriteArrayList<>());
   }

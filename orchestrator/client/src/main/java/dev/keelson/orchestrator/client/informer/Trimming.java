@@ -15,8 +15,8 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * Takes from objects what controllers and scheduler never read: they follow every resource, most only to know who owns
- * whom. Whoever comes to read more has to say so here.
+ * Removes the fields that controllers and the scheduler never read. They watch every resource, but most only for owner
+ * references. Code that needs more fields must be added here.
  */
 final class Trimming implements Consumer<ObjectNode> {
   private static final String DEFINITIONS = "customresourcedefinitions.apiextensions.k8s.io";
@@ -28,7 +28,7 @@ final class Trimming implements Consumer<ObjectNode> {
   private static final Set<String> SECRETS =
       Set.of("kubernetes.io/service-account-token", "bootstrap.kubernetes.io/token");
 
-  /** Who an object is, whose, and whether it goes. */
+  /** The metadata that gives an object's identity, owners and deletion state. */
   private static final List<String> IDENTITY = List.of("name", "namespace", "uid", "resourceVersion", "ownerReferences",
       "finalizers", "deletionTimestamp", "deletionGracePeriodSeconds");
 

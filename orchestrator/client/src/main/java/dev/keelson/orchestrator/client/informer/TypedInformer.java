@@ -26,7 +26,7 @@ public final class TypedInformer<T extends ApiObject> implements AutoCloseable {
   }
 
   /**
-   * The same for many large objects of which only parts are needed.
+   * Starts an informer that caches only parts of each object.
    *
    * @param trimming removes unused parts from each; names and versions must stay
    */

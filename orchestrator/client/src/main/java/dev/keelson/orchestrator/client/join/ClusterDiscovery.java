@@ -40,7 +40,7 @@ import javax.net.ssl.SSLException;
 /**
  * Verifies a ticket against its servers, and finds the cluster's CA. Anybody may read the CA, and an attacker could
  * answer the request, so it is signed with the token's secret. The secret is only sent to a server that this CA has
- * certified.
+ * certified. It runs on the caller's thread.
  */
 public final class ClusterDiscovery {
   private static final String PATH = "/api/v1/namespaces/kube-public/configmaps/cluster-info";
@@ -75,13 +75,13 @@ public final class ClusterDiscovery {
     }
   }
 
-  /** In the order of how much they tell the user. */
+  /** The kinds of failure, from the least to the most informative. */
   private enum Kind {
     /** The server did not answer; the message is only the cause. */
     SILENT,
     /** The server cannot check any token yet. */
     NOT_READY,
-    /** The token is unknown, which may pass if it is new. */
+    /** The token is unknown, perhaps because it is not registered yet. */
     TEMPORARY,
     PERMANENT
   }
@@ -164,8 +164,8 @@ public final class ClusterDiscovery {
   }
 
   /**
-   * How far the clock is at least ahead of a server's; empty if the server does not say. Needs no token, and does not
-   * verify the server.
+   * Returns a lower bound for how far the clock is ahead of a server's; empty if the server sends no date. Needs no
+   * token, and does not verify the server.
    */
   public static Optional<Duration> clockAhead(String server, InstantSource clock) throws InterruptedException {
     var address = new ServerAddress(server);
@@ -236,7 +236,7 @@ public final class ClusterDiscovery {
     }
   }
 
-  /** The signature outlives an expired token for a moment, and says nothing about the server's certificate. */
+  /** Tries the token over verified TLS. The signature outlives an expired token, and proves no certificate. */
   private void checkToken(DiscoveredCluster cluster, ServerAddress address) throws Failure, InterruptedException {
     var server = cluster.server();
     var request = HttpRequest.newBuilder(address.uri("/version"))

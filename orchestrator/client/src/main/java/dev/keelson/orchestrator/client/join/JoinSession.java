@@ -7,7 +7,8 @@ import java.util.random.RandomGenerator;
 
 /**
  * The keys for one request of a joining server and its response. Both sides derive them from the server token's key and
- * from a random value of each side, so a message that opens proves that its sender knows the key and is not a replay.
+ * from a random value of each side, so a message that decrypts proves that its sender knows the key and is not a
+ * replay.
  *
  * @param challenge chosen by the cluster's server, and accepted only once
  * @param nonce chosen by the joining server
@@ -24,7 +25,7 @@ public record JoinSession(JoinToken token, String challenge, String nonce) {
 
   private static final int RANDOM_BYTES = 16;
 
-  /** A challenge or a nonce; {@code random} must be cryptographically secure. */
+  /** Generates a challenge or a nonce; {@code random} must be cryptographically secure. */
   public static String fresh(RandomGenerator random) {
     var bytes = new byte[RANDOM_BYTES];
     random.nextBytes(bytes);

@@ -17,7 +17,7 @@ public record JoinTicket(JoinToken token, List<String> servers) {
   }
 
   /**
-   * Reads one.
+   * Parses a ticket.
    *
    * @throws IllegalArgumentException that says what is wrong, without the secret
    */

@@ -30,7 +30,6 @@ public record JoinToken(String id, String secret, Optional<String> key) {
   private static final int SECRET_LENGTH = 16;
   private static final int KEY_LENGTH = 32;
 
-  /** Empty if the text is not a token. */
   public static Optional<JoinToken> parse(String text) {
     var parts = FORM.matcher(Typography.strip(text));
     return parts.matches()

@@ -48,7 +48,7 @@ public final class JoinTokens {
   private final InstantSource clock;
 
   /**
-   * For one cluster.
+   * Creates an instance for one cluster.
    *
    * @param server the URL that {@code cluster-info} names
    * @param authorities the CAs of the API servers
@@ -61,7 +61,7 @@ public final class JoinTokens {
   }
 
   /**
-   * Makes a token valid, unless it is. The key of a server token is not stored.
+   * Registers a token, unless it is already registered. The key of a server token is not stored.
    *
    * @param lifetime zero for unlimited
    */
@@ -94,7 +94,7 @@ public final class JoinTokens {
     if (info.isEmpty()) {
       return;
     }
-    // With the signatures: a machine that finds an outdated one gives up, because it looks like a wrong token.
+    // Updates the signatures in the same write: a joining machine takes an outdated one for a wrong token.
     var patch = ConfigMap.empty();
     var data = patch.editData();
     data.put("kubeconfig", kubeconfig);
@@ -107,7 +107,7 @@ public final class JoinTokens {
     client.patch(ConfigMap.TYPE, INFO, Patch.merge(patch));
   }
 
-  /** Invalidates the node tokens that {@link #register} has made, and returns their number. */
+  /** Invalidates the node tokens that {@link #register} has created, and returns their number. */
   public int revokeNodeTokens() {
     var ids = secrets().stream().filter(secret -> value(secret, "description").equals(FOR_NODES))
         .map(secret -> value(secret, "token-id")).toList();
@@ -123,7 +123,7 @@ public final class JoinTokens {
     return new String(secret.data().getOrZero(key), StandardCharsets.UTF_8);
   }
 
-  /** Permits nodes to get a path that is no resource, with a role and a binding of that name. */
+  /** Permits nodes to get a non-resource URL, with a role and a binding of that name. */
   public void letNodesRead(String name, String path) {
     make(ClusterRole.TYPE, "",
         ClusterRole.empty().setMetadata(named(name)).setRules(List.of(Permissions.paths("get", path))));
@@ -169,7 +169,7 @@ public final class JoinTokens {
     return new YAMLMapper().writeValueAsString(kubeconfig.json());
   }
 
-  /** A controller does the same, but none runs for some seconds after a start or the loss of a server. */
+  /** Signs {@code cluster-info}. A controller does that too, but none runs for seconds after a start or failover. */
   private void sign(JoinToken token) {
     var data = client.get(ConfigMap.TYPE, INFO).data();
     var field = signatureField(token.id());
@@ -188,8 +188,8 @@ public final class JoinTokens {
   }
 
   /**
-   * To see whether a node's name is taken, the servers' addresses, and the cluster's settings. The routes for servers
-   * check the token.
+   * Returns the role that lets a joining machine check whether its name is taken, and read the servers' addresses and
+   * the cluster's settings. The endpoints for joining servers check the token themselves.
    */
   private static ClusterRole joiningRole() {
     return ClusterRole.empty().setMetadata(named("keelson:joining")).setRules(List.of(
@@ -209,7 +209,7 @@ public final class JoinTokens {
     return ObjectMeta.empty().setName(name);
   }
 
-  /** Unless it is there: then it may have been changed on purpose. */
+  /** Creates the object unless it exists, since an administrator may have changed it on purpose. */
   private <T extends ApiObject> void make(ObjectType<T> type, String namespace, T object) {
     if (client.find(type, new ObjectKey(namespace, object.name())).isEmpty()) {
       client.createIfAbsent(type, namespace, object);

@@ -31,7 +31,7 @@ public record NodeConfigMap(ApiClient client, String name) {
     client.patch(ConfigMap.TYPE, new ObjectKey(NAMESPACE, name), Patch.merge(patch));
   }
 
-  /** Empty before the ConfigMap is created. */
+  /** Returns the entries; empty until the ConfigMap is created. */
   public MapView<String> entries() {
     try {
       return client.get(ConfigMap.TYPE, new ObjectKey(NAMESPACE, name)).data();

@@ -13,7 +13,7 @@ final class Permissions {
 
   private Permissions() {}
 
-  /** To get any object of a resource of the core group. */
+  /** Returns a rule that allows getting any object of a core resource. */
   static PolicyRule toGet(String resource) {
     return PolicyRule.empty().setApiGroups(List.of("")).setResources(List.of(resource)).setVerbs(List.of("get"));
   }

@@ -17,7 +17,7 @@ public record RestoreNotice(ApiClient client) {
   private static final String UNCLAIMED = "keelson.dev/unclaimed-since-restore";
   private static final String REVISION = "revision";
 
-  /** For administrators. May be repeated. */
+  /** Publishes the notice, which needs an administrator's permissions. Idempotent. */
   public void publish(long revision) {
     map().create();
     map().patch(ConfigMap.empty().setData(Map.of(REVISION, Long.toString(revision))));
@@ -43,7 +43,7 @@ public record RestoreNotice(ApiClient client) {
     return node.metadata().annotations().containsKey(UNCLAIMED);
   }
 
-  /** For the node's agent. */
+  /** Removes the annotation. The node's agent calls this. */
   public void claim(String node) {
     var patch = Node.empty();
     patch.editMetadata().editAnnotations().putNull(UNCLAIMED);

@@ -14,7 +14,7 @@ public final class ServerJoinClient {
   private final RandomGenerator random;
 
   /**
-   * For a cluster that was discovered with a server token.
+   * Creates a client for a cluster that was discovered with a server token.
    *
    * @param random must be cryptographically secure
    * @throws UserError if it was a node token
@@ -32,7 +32,7 @@ public final class ServerJoinClient {
     }
   }
 
-  /** Tells the user that a token is not a server token. */
+  /** Returns the message that says that a token is not a server token. */
   public static String nodeTokenMessage(String id) {
     return "the token " + id + " is a node token and cannot add a server: run \"keelson token --as=server\" on a"
         + " server for the server token";
@@ -57,7 +57,7 @@ public final class ServerJoinClient {
   /**
    * Sends a sealed request, and opens the response. Throws {@link Refusal} and {@link Unreachable}.
    *
-   * @param client of {@link DiscoveredCluster#connect}
+   * @param client a client on the transport from {@link DiscoveredCluster#connect}
    * @throws UserError if the server cannot add servers, or does not know the key
    */
   public byte[] exchange(RestClient client, String path, byte[] request) {

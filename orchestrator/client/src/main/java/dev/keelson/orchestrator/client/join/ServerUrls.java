@@ -24,8 +24,8 @@ public final class ServerUrls {
   private ServerUrls() {}
 
   /**
-   * The virtual address, if there is one, and the advertised addresses of all servers. If none of these answers, as
-   * with a server that listens on loopback only, the URL of the kubeconfig.
+   * Returns the virtual address, if there is one, and the advertised addresses of all servers. If none of these
+   * answers, as with a server that listens on loopback only, returns the URL of the kubeconfig.
    */
   public static List<String> find(ApiClient client, Kubeconfig config) throws InterruptedException {
     var urls = new ArrayList<String>();

@@ -4,9 +4,9 @@ import java.time.Duration;
 import java.time.Instant;
 
 /**
- * When a node reports. In a small cluster it follows kubelet's times. In a large one it reports less often, and at the
- * same instant as a hundred others, so that the servers store their Leases together. Nodes whose clocks disagree only
- * lose that saving.
+ * Decides when a node sends heartbeats. In a small cluster it uses kubelet's intervals. In a large one it reports less
+ * often, and at the same instant as a hundred others, so that the servers store their Leases together. Nodes whose
+ * clocks disagree only lose that saving.
  *
  * @param nodes the size of the cluster
  */

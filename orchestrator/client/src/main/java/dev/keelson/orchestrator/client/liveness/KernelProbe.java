@@ -20,7 +20,7 @@ import jdk.net.ExtendedSocketOptions;
  * @param closedPort is tried if the first port is silent, as it also is when a stalled process has a full backlog
  */
 public record KernelProbe(int closedPort, Sockets sockets) {
-  /** With the port of the discard service. */
+  /** A probe whose closed port is that of the discard service. */
   public static final KernelProbe USUAL = new KernelProbe(9);
 
   /** Opens a socket that is not connected yet. */
@@ -32,12 +32,12 @@ public record KernelProbe(int closedPort, Sockets sockets) {
     this(closedPort, SocketChannel::open);
   }
 
-  /** The same with other sockets, such as those with a certain source address. */
+  /** Returns a probe that uses other sockets, for example with a fixed source address. */
   public KernelProbe with(Sockets others) {
     return new KernelProbe(closedPort, others);
   }
 
-  /** Takes about {@code limit} at most. */
+  /** Probes an address, blocking for at most about {@code limit}. */
   public Reachability probe(InetSocketAddress address, Duration limit) {
     try (var channel = sockets.open()) {
       return connect(channel, address, limit);

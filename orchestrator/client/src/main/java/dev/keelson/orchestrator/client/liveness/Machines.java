@@ -33,7 +33,7 @@ public final class Machines {
 
   private Machines() {}
 
-  /** The address of the node's agent; empty if the node does not take part. Behind NAT, it may be a stranger's. */
+  /** The address of the node's agent; empty if the node does not take part. Behind NAT, it may be another machine's. */
   public static Optional<InetSocketAddress> endpoint(Node node) {
     var version = node.annotation(ANNOTATION);
     int port = node.status().daemonEndpoints().kubeletEndpoint().port();

@@ -39,12 +39,15 @@ public final class PeerReports {
     return info.kubeletVersion() + "/" + info.bootID();
   }
 
-  /** Nodes behind NAT do not: they cannot reach those behind other routers, and their uplinks fail too often. */
+  /**
+   * Whether the node probes and is probed. Nodes behind NAT are excluded: they cannot reach nodes behind other routers,
+   * and their uplinks fail too often.
+   */
   public static boolean takesPart(Node node) {
     return node.annotation(LISTENING).equals(mark(node)) && !NodeIps.isBehindNat(node);
   }
 
-  /** The node took part before its latest boot, and has not yet set up its pod network again. */
+  /** Whether the node took part before its latest boot, and has not yet set up its pod network again. */
   public static boolean isBooting(Node node) {
     var listening = node.annotation(LISTENING);
     return !listening.equals(mark(node)) && listening.startsWith(node.status().nodeInfo().kubeletVersion() + "/")
@@ -65,12 +68,12 @@ public final class PeerReports {
         .map(Map.Entry::getValue).toList();
   }
 
-  /** Similar names are often in one rack, which fails as a whole. */
+  /** Hashes the name, because nodes with similar names are often in one rack, which fails as a whole. */
   private static long position(String name) {
     return UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8)).getMostSignificantBits();
   }
 
-  /** For each Ready node that has any, the Ready nodes whose pods it cannot reach. */
+  /** Maps each Ready node that reports failures to the Ready nodes whose pods it cannot reach. */
   public static SortedMap<String, SortedSet<String>> unreachable(Collection<Node> nodes) {
     var reports = new TreeMap<String, SortedSet<String>>();
     var reporters = nodes.stream().filter(node -> !node.annotation(UNREACHABLE).isEmpty() && counts(node)).toList();

@@ -1,6 +1,9 @@
 /**
- * Probes of a node's kernel, which servers and agents use to tell a dead machine from a slow one, and what
- * else they agree on about signs of life. No shared state.
+ * What servers and agents share to detect failed nodes: heartbeat intervals, node annotations, and probes that
+ * distinguish a dead machine from a slow one.
+ *
+ * <p>Start at {@link dev.keelson.orchestrator.client.liveness.KernelProbe}. The code is stateless, and runs on the
+ * caller's thread.
  *
  * <p>Must not know: what follows from a result.
  */

@@ -18,10 +18,10 @@ public interface QueueObserver {
     public void done(Duration worked) {}
   };
 
-  /** A key wants work that had not wanted it. */
+  /** A key that was not queued has been added. */
   void added();
 
-  /** A key is to come back later. */
+  /** A key has been added with a delay. */
   void delayed();
 
   void taken(Duration waited);

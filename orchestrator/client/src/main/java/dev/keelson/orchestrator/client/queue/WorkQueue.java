@@ -17,7 +17,7 @@ import java.util.concurrent.locks.ReentrantLock;
 
 /**
  * A queue of keys in the order in which they were added. A key that is added while it is being processed is processed
- * again afterwards. Guarded by one lock; any thread.
+ * again afterwards. Thread-safe.
  */
 public final class WorkQueue<K> implements AutoCloseable {
   private final InstantSource clock;
@@ -26,11 +26,11 @@ public final class WorkQueue<K> implements AutoCloseable {
   private final ReentrantLock lock = new ReentrantLock();
   private final Condition moved = lock.newCondition();
 
-  /** With the time since when they are here. */
+  /** The queued keys, with the time at which each was added. */
   private final SequencedMap<K, Instant> ready = new LinkedHashMap<>();
   private final Map<K, Instant> working = new HashMap<>();
 
-  /** Wanted while they are worked on. */
+  /** Keys that were added while being processed. */
   private final Map<K, Instant> again = new HashMap<>();
 
   private final Map<K, Instant> due = new HashMap<>();
@@ -51,7 +51,6 @@ public final class WorkQueue<K> implements AutoCloseable {
     this.observer = observer;
   }
 
-  /** Asks for work on a key now. */
   public void add(K key) {
     lock.lock();
     try {
@@ -71,7 +70,7 @@ public final class WorkQueue<K> implements AutoCloseable {
     }
   }
 
-  /** Asks again for what has failed, later each time. */
+  /** Requeues a failed key with exponential backoff. */
   public void addAfterFailure(K key) {
     lock.lock();
     try {
@@ -91,7 +90,7 @@ public final class WorkQueue<K> implements AutoCloseable {
     }
   }
 
-  /** The work has succeeded: the next failure is the first again. */
+  /** Resets the key's backoff after a success. */
   public void forget(K key) {
     lock.lock();
     try {
@@ -114,7 +113,7 @@ public final class WorkQueue<K> implements AutoCloseable {
           observer.taken(Duration.between(next.getValue(), now));
           return Optional.of(next.getKey());
         }
-        var time = now(); // first: it may move what is later
+        var time = now(); // before the peek: it may reschedule the delayed keys
         var soonest = later.peek();
         if (soonest == null) {
           moved.await();
@@ -128,7 +127,7 @@ public final class WorkQueue<K> implements AutoCloseable {
     }
   }
 
-  /** The work on this key has ended, well or not. */
+  /** Marks the processing of a key as finished, whether it succeeded or not. */
   public void done(K key) {
     lock.lock();
     try {
@@ -157,7 +156,7 @@ public final class WorkQueue<K> implements AutoCloseable {
     }
   }
 
-  /** How long the work under way has taken so far, for each key that is worked on. */
+  /** Returns the elapsed time of each key that is being processed. */
   public List<Duration> unfinished() {
     lock.lock();
     try {
@@ -204,7 +203,7 @@ public final class WorkQueue<K> implements AutoCloseable {
     }
   }
 
-  /** Entries that were replaced by an earlier one are dropped when their time comes. */
+  /** Queues the delayed keys that are due, and drops entries that an earlier one has superseded. */
   private void promote() {
     var now = now();
     for (var next = later.peek(); next != null && !next.at().isAfter(now); next = later.peek()) {
@@ -215,7 +214,7 @@ public final class WorkQueue<K> implements AutoCloseable {
     }
   }
 
-  /** A clock that was set back takes along what waits for a time: else it would wait for so much longer. */
+  /** Returns the time. If the clock was set back, shifts the delayed keys too, so that they do not wait longer. */
   private Instant now() {
     var now = clock.instant();
     if (now.isBefore(seen)) {

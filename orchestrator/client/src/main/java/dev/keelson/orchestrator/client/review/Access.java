@@ -4,10 +4,10 @@ import dev.keelson.orchestrator.types.authorization.v1.SubjectAccessReviewSpec;
 
 /** What a client wants to do. */
 public sealed interface Access {
-  /** To an object of the core group. */
+  /** Access to an object of the core group. */
   record ToObject(String verb, String resource, String subresource, String name) implements Access {}
 
-  /** To a path that belongs to no resource. */
+  /** Access to a non-resource URL. */
   record ToPath(String verb, String path) implements Access {}
 
   /** Adds it to the {@code spec} of a review. */

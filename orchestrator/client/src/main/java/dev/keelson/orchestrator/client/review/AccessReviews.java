@@ -6,9 +6,9 @@ import dev.keelson.orchestrator.user.User;
 import java.time.Duration;
 import java.time.InstantSource;
 
-/** Asks the API server whether a user may do something. Any thread; blocks. */
+/** Authorizes users with SubjectAccessReviews, and caches the results. Thread-safe; calls block. */
 public final class AccessReviews {
-  /** So long a right that was withdrawn still counts. */
+  /** The cache time of an approval. A revoked permission keeps working for this long. */
   private static final Duration GRANTED = Duration.ofMinutes(1);
 
   private static final Duration DENIED = Duration.ofSeconds(10);
@@ -18,7 +18,9 @@ public final class AccessReviews {
 
   private record Question(User user, Access access) {}
 
-  /** @param client with the right to create such reviews */
+  /**
+   * @param client needs permission to create SubjectAccessReviews
+   */
   public AccessReviews(ApiClient client, InstantSource clock) {
     this.client = client;
     this.answers = new AnswerCache<>(clock);

@@ -7,9 +7,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Caches results for a limited time. Any thread. */
+/** Caches results for a limited time. Thread-safe. */
 final class AnswerCache<K, V> {
-  /** Far more than such a program has clients; it limits the memory if somebody sends new tokens all the time. */
+  /** Far above the usual number of clients. It bounds the memory if a client keeps sending new tokens. */
   private static final int ENTRIES_MAX = 1_000;
 
   private record Entry<V>(V value, Instant until) {}

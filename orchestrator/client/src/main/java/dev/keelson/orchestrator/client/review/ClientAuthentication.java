@@ -19,11 +19,11 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Finds the user of a request: by a client certificate, or by a token, which the API server reviews. Any thread;
- * blocks.
+ * Finds the user of a request: by a client certificate, or by a token, which the API server reviews. Thread-safe; calls
+ * block.
  */
 public final class ClientAuthentication {
-  /** So long a token that was withdrawn still opens. */
+  /** The cache time of a valid token. A revoked token keeps working for this long. */
   private static final Duration KNOWN = Duration.ofMinutes(1);
 
   private static final Duration UNKNOWN = Duration.ofSeconds(10);
@@ -33,10 +33,10 @@ public final class ClientAuthentication {
   private final AnswerCache<String, Optional<User>> tokens;
 
   /**
-   * For the clients of one server.
+   * Creates the authenticator of one server.
    *
-   * @param certificates by which they may identify themselves at the moment
-   * @param client with the right to create reviews of tokens
+   * @param certificates supplies the current verifier of client certificates
+   * @param client needs permission to create TokenReviews
    */
   public ClientAuthentication(Supplier<ClientCertificates> certificates, ApiClient client, InstantSource clock) {
     this.certificates = certificates;

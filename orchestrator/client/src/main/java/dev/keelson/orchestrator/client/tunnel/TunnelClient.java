@@ -98,7 +98,7 @@ public final class TunnelClient implements AutoCloseable {
     return Next.after(PAUSE_MAX);
   }
 
-  /** A server that has left the list keeps its connection until it closes it, because it may still serve requests. */
+  /** Maintains one control connection. It stays open when its server leaves the list, which may still serve. */
   private final class Control implements Task {
     private final String url;
     private final Path kubeconfig;

@@ -5,9 +5,10 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * An agent keeps a control connection to each server, and opens a stream whenever the server requests one. Both begin
- * as a GET request with the parameter {@code node} and an HTTP/1.1 upgrade. A control message is one byte, and unknown
- * ones are ignored. No message contains an address: a stream always leads to the agent's own port.
+ * The constants of the tunnel protocol. An agent keeps a control connection to each server, and opens a stream whenever
+ * the server requests one. Both begin as a GET request with the parameter {@code node} and an HTTP/1.1 upgrade. A
+ * control message is one byte, and unknown ones are ignored. No message contains an address: a stream always leads to
+ * the agent's own port.
  */
 public final class TunnelProtocol {
   public static final String CONTROL_PATH = "/keelson/v1/tunnel/control";
