@@ -15,7 +15,9 @@ import org.jspecify.annotations.Nullable;
 final class Assembly {
   private Assembly() {}
 
-  /** @param values by the position of their field; null or missing where nothing was read */
+  /**
+   * @param values the values, indexed by field position; null or missing where nothing was read
+   */
   static ObjectNode of(StructShape struct, @Nullable JsonNode[] values) {
     var object = JsonNodeFactory.instance.objectNode();
     var fields = struct.fields();
@@ -47,7 +49,7 @@ final class Assembly {
     };
   }
 
-  /** A map in the order of its keys, as Go writes maps. */
+  /** Returns the map sorted by key, as Go writes maps. */
   static ObjectNode sorted(ObjectNode map) {
     var last = "";
     for (var key : (Iterable<String>) map::fieldNames) {

@@ -7,7 +7,7 @@ final class Base64Text {
 
   private Base64Text() {}
 
-  /** The place of the first character that is wrong, or where the text ends too early; -1 if all is well. */
+  /** Returns the index of the first invalid character, the length if the text is truncated, or -1 if it is valid. */
   static int firstWrong(String text) {
     var digits = 0;
     var padding = 0;

@@ -18,7 +18,6 @@ public final class Codec {
     this.identity = new Identity(schema);
   }
 
-  /** An object from the wire. */
   public Decoded decode(byte[] body, Format format, Target target) {
     var findings = new Findings();
     try {
@@ -33,11 +32,7 @@ public final class Codec {
     }
   }
 
-  /**
-   * An object that was changed as a tree, by a patch say: read again, as if it had come from the wire.
-   *
-   * @param tree is not changed
-   */
+  /** Decodes a tree, such as the result of a patch, as if it were a request body. The tree is not modified. */
   public Decoded decode(ObjectNode tree, Target target) {
     var findings = new Findings();
     var nothing = new byte[0];
@@ -51,13 +46,13 @@ public final class Codec {
     }
   }
 
-  /** An object without the members that a shape does not have. */
+  /** Returns a copy without the members that the shape does not have. */
   public static ObjectNode pruned(ObjectNode object, StructShape shape) {
     return JsonBodies.object(object, shape, new Findings());
   }
 
   /**
-   * A document of no kind, such as a patch: as it is, apart from the order of YAML's repeated keys.
+   * Parses a document that has no kind, such as a patch, without a schema.
    *
    * @param format JSON or YAML
    */

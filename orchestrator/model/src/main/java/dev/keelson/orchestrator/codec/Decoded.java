@@ -7,7 +7,7 @@ import java.util.List;
  * A decoded object.
  *
  * @param object with kind and apiVersion; belongs to the caller
- * @param problems what {@code fieldValidation} is about: {@code unknown field "spec.replicaz"}; in the order found
+ * @param problems the findings for {@code fieldValidation}, such as {@code unknown field "spec.replicaz"}
  */
 public record Decoded(ObjectNode object, List<String> problems) {
   public Decoded {

@@ -6,7 +6,7 @@ import java.util.List;
 /**
  * A decoded document without a kind.
  *
- * @param problems keys that are there twice
+ * @param problems the duplicate keys
  */
 public record Document(JsonNode root, List<String> problems) {
   public Document {

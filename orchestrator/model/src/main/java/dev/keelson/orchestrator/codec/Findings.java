@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.SequencedSet;
 import org.jspecify.annotations.Nullable;
 
-/** The problems of a document: those that fieldValidation decides about, and the first fatal error. */
+/** Collects a document's unknown and duplicate fields, and its first fatal error. One decoding call uses it. */
 final class Findings {
   private static final int PATH_CHARS_MAX = 4096;
 
@@ -27,14 +27,13 @@ final class Findings {
     }
   }
 
-  /** A problem in its own words. */
   void add(String problem) {
     if (problems.size() < Limits.PROBLEMS_MAX) {
       problems.add(problem);
     }
   }
 
-  /** Go reports the first and reads on. */
+  /** Keeps only the first error, as Go does. */
   void error(String text) {
     if (error == null) {
       error = text;

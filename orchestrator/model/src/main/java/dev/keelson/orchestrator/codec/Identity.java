@@ -21,7 +21,7 @@ final class Identity {
     this.schema = schema;
   }
 
-  /** What the object does not say of itself is filled in; what it says wrong is refused. */
+  /** Fills in a missing kind or apiVersion, and rejects a wrong one. */
   Decoded confirm(ObjectNode object, Target target, Findings findings, byte[] body) {
     var kind = object.path("kind").asText(target.kind());
     var apiVersion = object.path("apiVersion").asText(target.apiVersion());
@@ -42,7 +42,7 @@ final class Identity {
     return new Decoded(named(object, kind, apiVersion), findings.problems());
   }
 
-  /** Options and the like are known in every group and version: clients send them in that of the resource. */
+  /** Accepts meta/v1 kinds such as DeleteOptions in any apiVersion, since clients send that of the resource. */
   private static boolean isWanted(String kind, String apiVersion, Target target) {
     var version = apiVersion.equals(target.apiVersion()) || target.shape().groupVersion().equals(META);
     return version && kind.equals(target.kind());
@@ -81,13 +81,13 @@ final class Identity {
     return named;
   }
 
-  /** The kind is understood, the object is not. */
+  /** Returns the error for an invalid object of a recognized kind. */
   private static Refusal unusable(String kind, String apiVersion, Target target, String error) {
     return Refusals.badRequest("%s in version %s cannot be handled as a %s: %s"
         .formatted(kind, GoQuote.quote(version(apiVersion)), target.kind(), error));
   }
 
-  /** Not even the kind is understood. */
+  /** Returns the error for a body whose kind cannot be determined. */
   static Refusal unrecognized(Target target, String error, byte[] body) {
     return Refusals.badRequest("the object provided is unrecognized (must be of type %s): %s (%s)"
         .formatted(target.kind(), error, GoText.summary(body)));
@@ -102,7 +102,7 @@ final class Identity {
     return apiVersion.substring(apiVersion.indexOf('/') + 1);
   }
 
-  /** Go's internal package: {@code core}, {@code apps}. */
+  /** Returns the name of Go's internal package, such as {@code core} or {@code apps}. */
   private static String folder(Target target) {
     var groupVersion = target.shape().groupVersion();
     return groupVersion.substring(0, groupVersion.indexOf('/'));

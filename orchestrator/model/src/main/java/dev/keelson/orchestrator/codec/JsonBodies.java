@@ -92,7 +92,7 @@ final class JsonBodies {
     }
   }
 
-  /** JSON inside another format. */
+  /** Parses JSON that is embedded in another format. */
   static JsonNode any(byte[] text) {
     try (var tokens = FACTORY.createParser(text)) {
       if (tokens.nextToken() == null) {

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.core.StreamReadConstraints;
 import dev.keelson.orchestrator.codec.error.Unreadable;
 import java.nio.charset.StandardCharsets;
 
-/** Objects are stored as JSON, so keys in other formats have the limit of the JSON parser too. */
+/** Applies the JSON parser's limit on key length to other formats, because objects are stored as JSON. */
 final class Keys {
   private static final int BYTES_MAX = StreamReadConstraints.DEFAULT_MAX_NAME_LEN;
   private static final int UTF8_BYTES_PER_CHAR_MAX = 3;

@@ -3,29 +3,26 @@ package dev.keelson.orchestrator.codec;
 /** The limits of a document. The size of a body is limited where it is received. */
 final class Limits {
   /**
-   * Levels of a document. Kubernetes allows 10,000, which its own types never need; walks over trees recurse, and this
-   * many frames fit every stack. Schemas of custom resources, the deepest documents, stay below 100.
+   * The maximum nesting. Kubernetes allows 10,000, but tree walks recurse, and this many frames fit every stack. The
+   * deepest real documents, CRD schemas, stay below 100.
    */
   static final int DEPTH_MAX = 500;
 
-  /** As in Kubernetes (sigs.k8s.io/json): a client that gets so much wrong learns nothing from more. */
+  /** The maximum number of reported problems, as in sigs.k8s.io/json. */
   static final int PROBLEMS_MAX = 100;
 
-  /**
-   * Nodes that aliases of a YAML document may repeat. Far above what people write, far below what a bomb of aliases
-   * expands to.
-   */
+  /** The nodes that YAML aliases may repeat: far more than people write, far less than an alias bomb expands to. */
   static final int YAML_ALIASED_NODES_MAX = 100_000;
 
-  /** Bytes of texts and keys that aliases may repeat: as many as the body of a request may have. */
+  /** The bytes of strings and keys that aliases may repeat, equal to the limit of a request body. */
   static final int YAML_ALIASED_BYTES_MAX = 3 << 20;
 
   /** Members that merge keys may copy. Nested merge keys copy the same members again at each level. */
   static final int YAML_MERGED_MEMBERS_MAX = 1_000_000;
 
   /**
-   * Items of all lists of structs in an object of a built-in kind. An empty one takes two bytes on the wire, and
-   * hundreds in memory with its defaults. An object with more would not fit into the store.
+   * The total items in a built-in object's lists of structs. An empty item takes two bytes on the wire, and hundreds in
+   * memory with its defaults. An object with more would not fit into the store.
    */
   static final int STRUCT_ITEMS_MAX = 100_000;
 

@@ -8,8 +8,7 @@ import java.util.Arrays;
  * half of a pod, and the more expensive half: their names have escapes, and each new one makes the parser copy its
  * table of names. No empty list is left, because an update with one resets the object's field managers.
  *
- * <p>JSON that is not compact, or has none, is returned as it is. So is a text that ends too early: the parser says
- * what is wrong with it.
+ * <p>JSON that is not compact, is truncated or has no managedFields is returned unchanged.
  */
 public final class ManagedFieldsCut {
   private static final byte[] OBJECT = name("object");
@@ -32,7 +31,7 @@ public final class ManagedFieldsCut {
     return new ManagedFieldsCut(json, 0, json.length).cut(0);
   }
 
-  /** Of an event of a watch, which is a part of {@code buffer}. */
+  /** Removes managedFields from the watch event in a range of {@code buffer}. */
   public static byte[] ofEvent(byte[] buffer, int start, int length) {
     var event = new ManagedFieldsCut(buffer, start, start + length);
     return event.cut(event.value(start, OBJECT));
@@ -57,7 +56,7 @@ public final class ManagedFieldsCut {
     return rest;
   }
 
-  /** Where the value of a member of the object begins. */
+  /** Returns where the value of a member of the object begins. */
   private int value(int object, byte[] name) {
     int before = is(object, '{') ? object : NOWHERE;
     while (before != NOWHERE) {
@@ -71,7 +70,7 @@ public final class ManagedFieldsCut {
     return NOWHERE;
   }
 
-  /** Where the comma or the closing brace is that follows. */
+  /** Returns the index of the comma or closing brace after the value. */
   private int endOfValue(int from) {
     int depth = 0;
     for (int at = from; at < end; at++) {

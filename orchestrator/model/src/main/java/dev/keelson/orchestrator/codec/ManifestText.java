@@ -41,7 +41,7 @@ public final class ManifestText {
     this.source = source;
   }
 
-  /** In the order of the text. Each has an apiVersion, a kind and a name. */
+  /** Returns the objects in the file's order. Each has an apiVersion, a kind and a name. */
   public static List<ObjectNode> objects(TextFile source) throws IOException {
     var manifest = new ManifestText(source);
     if (source.text().stripLeading().matches("(?s)\\{\\s*\".*") && !source.text().contains("\n---")) {

@@ -12,9 +12,9 @@ import java.math.BigDecimal;
  * PreserveInts).
  */
 public final class Numbers {
-  /** Digits that fit a long whatever they are. */
+  /** Any number with this many digits fits a long. */
   private static final int SAFE_DIGITS_MAX = 18;
-  /** Go's encoder writes numbers from here on, and below the next, with an exponent. */
+  /** Go's encoder uses an exponent from this value up, and below {@link #PLAIN_MIN}. */
   private static final double PLAIN_MAX = 1e21;
   private static final double PLAIN_MIN = 1e-6;
 
@@ -44,7 +44,7 @@ public final class Numbers {
         && text.chars().noneMatch(letter -> letter == '.' || letter == 'e' || letter == 'E');
   }
 
-  /** A floating number as Go's encoder writes it: {@code 1}, {@code 0.5}, {@code 1e+21}. */
+  /** Formats a number as Go's encoder does: {@code 1}, {@code 0.5}, {@code 1e+21}. */
   public static String text(double value) {
     if (value == 0) {
       return 1 / value < 0 ? "-0" : "0";
@@ -54,7 +54,7 @@ public final class Numbers {
     return magnitude < PLAIN_MIN || magnitude >= PLAIN_MAX ? scientific(shortest) : shortest.toPlainString();
   }
 
-  /** {@code 1e-7}, {@code 1.5e+21}: Go writes at least one digit of the exponent here, and always its sign. */
+  /** Formats like Go, with a signed and unpadded exponent: {@code 1e-7}, {@code 1.5e+21}. */
   private static String scientific(BigDecimal number) {
     var digits = number.unscaledValue().abs().toString();
     var exponent = digits.length() - 1 - number.scale();

@@ -4,9 +4,7 @@ import dev.keelson.orchestrator.schema.StructShape;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The current position in a document. Its text is only created for an error, so it costs little. Owned by one reader.
- */
+/** The current position in a document. Its text is built only for errors. One decoding call uses an instance. */
 final class Path {
   private static final int LEVELS_AT_FIRST = 32;
 
@@ -44,12 +42,12 @@ final class Path {
     levels++;
   }
 
-  /** As strict errors write it: {@code spec.containers[0].image}. */
+  /** Returns the path as in strict decoding errors: {@code spec.containers[0].image}. */
   String text() {
     return text(levels, 0);
   }
 
-  /** Of an unknown field of a Go struct. In a custom resource that is metadata, whose path has keys in brackets. */
+  /** Returns the path of an unknown field of a Go struct. In a custom resource's metadata, keys are in brackets. */
   String ofUnknownGoField() {
     var root = structs[0];
     return text(levels, root != null && root.isCustom() ? levels - 1 : 0);
@@ -87,7 +85,7 @@ final class Path {
     return text.toString();
   }
 
-  /** As Go's type errors write it: the innermost struct's name, then the names of fields alone. Empty at the top. */
+  /** Returns the path as in Go's type errors: the innermost struct's name, then field names only. Empty at the root. */
   String goField() {
     var fields = new StringBuilder();
     var type = "";

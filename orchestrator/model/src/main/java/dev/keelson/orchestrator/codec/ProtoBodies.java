@@ -50,7 +50,7 @@ final class ProtoBodies {
     return typed(new ProtoReader().struct(shape, raw), apiVersion, kind);
   }
 
-  /** The message has neither; the envelope has both, and in JSON they come first. */
+  /** Puts the envelope's kind and apiVersion first, as in JSON. The message itself has neither. */
   private static ObjectNode typed(ObjectNode message, String apiVersion, String kind) {
     var object = JsonNodeFactory.instance.objectNode();
     if (!kind.isEmpty()) {

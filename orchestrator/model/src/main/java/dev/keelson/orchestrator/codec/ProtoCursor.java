@@ -6,7 +6,7 @@ import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
-/** Reads the fields of a protobuf message one after another. Owned by one call. */
+/** Reads the fields of a protobuf message one after another. One decoding call uses an instance. */
 public final class ProtoCursor {
   public static final int VARINT = 0;
   public static final int FIXED64 = 1;
@@ -49,7 +49,6 @@ public final class ProtoCursor {
     return number;
   }
 
-  /** Whether the field's value is on the wire in this way. */
   boolean is(int wireType) {
     return wire == wireType;
   }

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Decodes protobuf messages according to the schema. As in Kubernetes, unknown fields are ignored without an error.
- * {@link Assembly} drops zero values that Go writes nevertheless. Owned by one call.
+ * {@link Assembly} drops zero values that Go writes nevertheless. One decoding call uses an instance.
  */
 final class ProtoReader {
   private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
@@ -33,7 +33,7 @@ final class ProtoReader {
     return Assembly.of(shape, values);
   }
 
-  /** Once for each map, as its entries come one by one. */
+  /** Sorts each map once at the end, since its entries arrive one by one. */
   private static void sortMaps(StructShape shape, @Nullable JsonNode[] values) {
     for (var i = 0; i < values.length; i++) {
       if (values[i] instanceof ObjectNode entries && shape.fields().get(i).shape() instanceof MapShape) {
@@ -60,7 +60,9 @@ final class ProtoReader {
     depth--;
   }
 
-  /** @param before what earlier occurrences have made of the field */
+  /**
+   * @param before the value from earlier occurrences of the field
+   */
   private JsonNode field(Member.Plain member, StructShape outer, @Nullable JsonNode before, ProtoCursor cursor) {
     return switch (member.field().shape()) {
       case ListShape list when member.wrapped() -> wrapped(list, cursor.message());
@@ -113,7 +115,7 @@ final class ProtoReader {
     map.set(key, value.isMissingNode() ? Zeros.ofEntry(shape) : value);
   }
 
-  /** A list where protobuf allows none: a message with {@code repeated items = 1}. All of them hold texts. */
+  /** Reads a list wrapped in a message with {@code repeated items = 1}. All such lists hold strings. */
   private static JsonNode wrapped(ListShape list, ProtoCursor message) {
     var items = NODES.arrayNode();
     while (message.next()) {
@@ -146,7 +148,7 @@ final class ProtoReader {
     return value.isNull() ? MissingNode.getInstance() : value;
   }
 
-  /** A schema; or several schemas, names, a boolean. */
+  /** Reads a union: a schema, a list of schemas or names, or a boolean. */
   private JsonNode union(String goType, StructShape schema, ProtoCursor message) {
     JsonNode one = MissingNode.getInstance();
     var several = NODES.arrayNode();

@@ -52,7 +52,7 @@ public final class ProtoScalars {
     };
   }
 
-  /** Whether several numbers lie in one field. */
+  /** Whether the field is a packed repeated field. */
   static boolean isPacked(ScalarShape shape, ProtoCursor cursor) {
     return cursor.is(ProtoCursor.LENGTH)
         && (shape == ScalarShape.INT32 || shape == ScalarShape.INT64 || shape == ScalarShape.BOOL);

@@ -13,9 +13,9 @@ import dev.keelson.orchestrator.value.Quantity;
 import dev.keelson.orchestrator.value.Times;
 import java.io.IOException;
 
-/** Reads scalar values from JSON tokens. Owned by one call. */
+/** Reads scalar values from JSON tokens. One decoding call uses an instance. */
 final class ScalarReader {
-  /** Takes a value that has the wrong type, and skips it. */
+  /** Reports a value that has the wrong type, and skips it. */
   interface MismatchSink {
     void mismatch(String goType) throws IOException;
   }
@@ -49,7 +49,7 @@ final class ScalarReader {
     };
   }
 
-  /** A scalar of any type. Whole numbers that fit a long stay whole, others are floating, as in Kubernetes. */
+  /** Reads a scalar of any type. As in Kubernetes, integers that do not fit a long become floating-point. */
   JsonNode any() throws IOException {
     return switch (tokens.currentToken()) {
       case VALUE_STRING -> TextNode.valueOf(tokens.getText());
@@ -123,7 +123,7 @@ final class ScalarReader {
     return tokens.currentToken().isNumeric();
   }
 
-  /** The current value in Go's words. */
+  /** Describes the current value as Go's error messages do. */
   String valueName(String goType) throws IOException {
     return switch (tokens.currentToken()) {
       case START_OBJECT -> "object";

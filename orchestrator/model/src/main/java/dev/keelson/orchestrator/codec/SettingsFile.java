@@ -26,12 +26,12 @@ public record SettingsFile(TextFile source) {
     return new SettingsFile(TextFile.read(file));
   }
 
-  /** The file's object. Of several YAML documents, the first. */
+  /** Returns the object in the file's first YAML document. */
   public ObjectNode object() throws IOException {
     return object(false);
   }
 
-  /** As {@link #object}, but without repeated keys and further documents, which would silently drop settings. */
+  /** Returns the object, but rejects duplicate keys and further documents, which would silently drop settings. */
   public ObjectNode strictObject() throws IOException {
     var object = object(true);
     refuseSecondDocument();
@@ -74,14 +74,14 @@ public record SettingsFile(TextFile source) {
     throw source.error(source.firstLine(), "expected lines of the form \"key: value\"");
   }
 
-  /** As {@link #object}, for a format whose values are names and numbers, and never free text. */
+  /** Returns the object, and rejects look-alike characters in values too. Suits formats without free text. */
   public ObjectNode plainObject() throws IOException {
     var object = object();
     refuseLookAlikes(object, true);
     return object;
   }
 
-  /** A key with a no-break space is valid YAML, but is another key, and would be ignored. */
+  /** Rejects characters such as no-break spaces, which are valid YAML but turn a key into an unknown one. */
   private void refuseLookAlikes(JsonNode node, boolean inValues) throws IOException {
     if (node.propertyStream().anyMatch(member -> hasLookAlike(member.getKey()))) {
       throw source.error(0, "unknown key");
@@ -103,7 +103,7 @@ public record SettingsFile(TextFile source) {
     return source.text().stripLeading().startsWith("{") ? source.text().replace('\t', ' ') : source.text();
   }
 
-  /** An error at the line that {@code cause} names, or else at the line of the field whose path it contains. */
+  /** Returns an error at the line that {@code cause} names, or else at the line of the field whose path it contains. */
   public IOException error(String cause) {
     var named = YAML_LINE.matcher(cause);
     return named.find()
@@ -111,7 +111,10 @@ public record SettingsFile(TextFile source) {
         : source.error(lineOfField(cause), cause);
   }
 
-  /** The longest path wins. Go's messages omit the indexes of lists. In an invalid file, the line where it breaks. */
+  /**
+   * Returns the line of the longest field path in {@code cause}, or of the syntax error in an invalid file. Go's
+   * messages omit list indexes, so paths also match without them.
+   */
   private int lineOfField(String cause) {
     int line = 0;
     int longest = 0;

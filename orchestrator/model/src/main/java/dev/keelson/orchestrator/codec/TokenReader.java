@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Decodes JSON tokens according to the schema, like sigs.k8s.io/json: names must match exactly, unknown ones are
  * recorded and dropped, null counts as absent, and after the first value of a wrong type, which is an error, reading
- * continues. Owned by one call.
+ * continues. One decoding call uses an instance.
  */
 final class TokenReader {
   private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
@@ -51,7 +51,7 @@ final class TokenReader {
     this.scalars = new ScalarReader(tokens, this::mismatch, findings);
   }
 
-  /** The struct whose first token is current. */
+  /** Reads the struct that starts at the current token. */
   ObjectNode struct(StructShape shape) throws IOException {
     var values = new JsonNode[shape.fields().size()];
     var others = shape.isCustom() ? NODES.objectNode() : null;
@@ -151,7 +151,7 @@ final class TokenReader {
   }
 
   /**
-   * A value in a field.
+   * Reads a value in a field.
    *
    * @param levels how many lists and maps of the field's type it is in
    * @return missing where nothing was set: null, or the wrong type
@@ -178,7 +178,7 @@ final class TokenReader {
     };
   }
 
-  /** Whether a value in a custom resource is read by its shape; all others are for its schema to judge. */
+  /** Whether a value in a custom resource is read by its shape; schema validation checks all others. */
   private static boolean isPart(Shape shape, JsonToken token) {
     return switch (shape) {
       case StructShape struct -> !struct.isCustom() || token == JsonToken.START_OBJECT;
@@ -224,7 +224,7 @@ final class TokenReader {
     return list;
   }
 
-  /** Anything, as it is; of members of the same name the last one stays. */
+  /** Reads any value unchanged. The last of duplicate keys wins. */
   JsonNode any() throws IOException {
     return any(Members.CHECKED);
   }
@@ -269,7 +269,7 @@ final class TokenReader {
     return list;
   }
 
-  /** The current value does not fit; it is skipped. */
+  /** Reports a type mismatch, and skips the value. */
   private void mismatch(String goType) throws IOException {
     var error = "json: cannot unmarshal %s into Go %s of type %s".formatted(scalars.valueName(goType), place(), goType);
     var embedded = path.ofEmbeddedMetadata();

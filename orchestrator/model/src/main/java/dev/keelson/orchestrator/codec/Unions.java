@@ -9,7 +9,7 @@ public final class Unions {
   private static final String SCHEMA_OR_LIST = "JSONSchemaPropsOrArray";
   private static final String SCHEMA_OR_BOOL = "JSONSchemaPropsOrBool";
   private static final String SCHEMA_OR_NAMES = "JSONSchemaPropsOrStringArray";
-  /** A map of the one above. */
+  /** A map of {@code JSONSchemaPropsOrStringArray}. */
   private static final String DEPENDENCIES = "JSONSchemaDependencies";
 
   private Unions() {}
@@ -31,7 +31,7 @@ public final class Unions {
     return goType.endsWith(SCHEMA_OR_NAMES) || goType.endsWith(DEPENDENCIES);
   }
 
-  /** Where in the protobuf message the schema is. */
+  /** Returns the protobuf field number of the schema. */
   public static int schemaNumber(String goType) {
     return holdsBoolean(goType) ? 2 : 1;
   }

@@ -28,7 +28,7 @@ import org.yaml.snakeyaml.events.NodeEvent;
 import org.yaml.snakeyaml.events.ScalarEvent;
 import org.yaml.snakeyaml.events.SequenceStartEvent;
 
-/** Converts the documents of a YAML text to JSON, like sigs.k8s.io/yaml. Owned by one call. */
+/** Converts the documents of a YAML text to JSON, like sigs.k8s.io/yaml. One decoding call uses an instance. */
 final class YamlReader {
   private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
   private static final String MERGE = "<<";
@@ -67,7 +67,9 @@ final class YamlReader {
     }
   }
 
-  /** Every document, by the line at which it starts. The limits on aliases apply to all of them together. */
+  /**
+   * Returns all documents, keyed by the line at which it starts. The limits on aliases apply to all of them together.
+   */
   static SequencedMap<Integer, Document> readAll(String text) {
     return read(text, YamlReader::all);
   }
@@ -122,7 +124,7 @@ final class YamlReader {
     }
   }
 
-  /** A copy of the anchored node. An anchor is only known after its node has ended, so none can contain itself. */
+  /** Copies the anchored node. An anchor is only known after its node has ended, so none can contain itself. */
   private JsonNode repeated(String anchor) {
     var node = anchors.get(anchor);
     if (node == null) {
@@ -132,7 +134,7 @@ final class YamlReader {
     return node.deepCopy();
   }
 
-  /** Counts a node that an alias repeats at {@code level}. The copy shares its texts, but every encoding has them. */
+  /** Counts a node that an alias repeats at {@code level}. Copies share strings, but encoding repeats them. */
   private void charge(JsonNode node, int level) {
     if (level > Limits.DEPTH_MAX) {
       throw new Unreadable(TOO_DEEP);

@@ -94,7 +94,7 @@ final class YamlScalars {
     }
   }
 
-  /** Keys are texts in JSON, whatever they were in YAML. */
+  /** Converts a YAML key to a string, as JSON requires. */
   static String key(JsonNode key) {
     return switch (key.getNodeType()) {
       case STRING, BOOLEAN -> key.asText();

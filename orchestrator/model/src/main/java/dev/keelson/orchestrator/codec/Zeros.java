@@ -22,7 +22,7 @@ final class Zeros {
 
   private Zeros() {}
 
-  /** For a field that is absent; null where Go leaves it out. */
+  /** Returns the value of an absent field, or null if Go omits it. */
   static @Nullable JsonNode absent(Field field) {
     if (field.pointer()) {
       return field.omitEmpty() ? null : NullNode.instance;
@@ -33,7 +33,7 @@ final class Zeros {
     return of(field.shape());
   }
 
-  /** To Go's encoder a struct is never empty, so that omitempty does not matter to these. */
+  /** Whether the Go type is a struct, which omitempty never omits. */
   static boolean isStruct(Shape shape) {
     return switch (shape) {
       case StructShape _, AnyShape _ -> true;
@@ -45,7 +45,7 @@ final class Zeros {
     };
   }
 
-  /** For a map's entry without a value. Kubernetes reads stored nil bytes as empty ones. */
+  /** Returns the value of a map entry that has none. Kubernetes reads stored nil bytes as empty ones. */
   static JsonNode ofEntry(Shape values) {
     return values == ScalarShape.BYTES ? EMPTY : of(values);
   }

@@ -41,14 +41,14 @@ public final class AdmissionDefaults {
     rule.setScopeIfUnset(ScopeType.ALL);
   }
 
-  /** Also for a mutating policy, which has these fields too. */
+  /** Also applies to a mutating policy, which has these fields too. */
   public static void policy(ValidatingAdmissionPolicy policy) {
     var spec = policy.editSpec();
     spec.setFailurePolicyIfUnset(FailurePolicyType.FAIL);
     spec.matchConstraints().toOptional().ifPresent(AdmissionDefaults::match);
   }
 
-  /** Also for the binding of a mutating policy. */
+  /** Also applies to the binding of a mutating policy. */
   public static void binding(ValidatingAdmissionPolicyBinding binding) {
     binding.spec().matchResources().toOptional().ifPresent(AdmissionDefaults::match);
   }

@@ -35,7 +35,7 @@ public final class AutoscalingDefaults {
       var up = spec.behavior().editScaleUp();
       up.setStabilizationWindowSecondsIfUnset(0);
       rules(up, List.of(policy("Pods", 4), policy("Percent", 100)));
-      // How long to wait before fewer pods will do is left to the controller.
+      // The scale-down stabilization window is left to the controller.
       rules(spec.behavior().editScaleDown(), List.of(policy("Percent", 100)));
     }
   }

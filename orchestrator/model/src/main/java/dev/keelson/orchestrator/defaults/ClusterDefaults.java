@@ -86,7 +86,7 @@ public final class ClusterDefaults {
     spec.setSeLinuxMountIfUnset(false);
   }
 
-  /** Also for a ClusterRoleBinding, which has the same fields. */
+  /** Also applies to a ClusterRoleBinding, which has the same fields. */
   public static void binding(RoleBinding binding) {
     if (binding.hasRoleRef()) {
       binding.roleRef().setApiGroupIfUnset(RBAC);

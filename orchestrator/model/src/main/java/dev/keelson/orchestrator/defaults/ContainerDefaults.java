@@ -36,7 +36,7 @@ final class ContainerDefaults {
     source.fileKeyRef().toOptional().ifPresent(file -> file.setOptionalIfUnset(false));
   }
 
-  /** To a field of the pod or to a resource of a container; in variables and in volumes. */
+  /** Defaults the downward API references of an environment variable or a volume. */
   static void references(ObjectFieldSelector field, ResourceFieldSelector resource) {
     if (field.isPresent()) {
       field.setApiVersionIfUnset("v1");

@@ -39,7 +39,7 @@ public final class CoreDefaults {
     }
   }
 
-  /** Text can be given unencoded; it is never given back so. */
+  /** Defaults the type, and moves the write-only {@code stringData} into {@code data}. */
   public static void secret(Secret secret) {
     secret.setTypeIfUnset("Opaque");
     if (secret.hasStringData()) {
@@ -58,7 +58,7 @@ public final class CoreDefaults {
     namespace.editStatus().setPhaseIfUnset(NamespacePhase.ACTIVE);
   }
 
-  /** The older field is the first of the newer one's; where they differ, it is the one that counts. */
+  /** Keeps {@code podCIDR} equal to the first of {@code podCIDRs}. If they differ, {@code podCIDR} wins. */
   private static void networks(NodeSpec spec) {
     var older = spec.podCIDR();
     var first = spec.podCIDRs().isEmpty() ? "" : spec.podCIDRs().getFirst();

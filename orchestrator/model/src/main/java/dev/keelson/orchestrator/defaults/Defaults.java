@@ -8,10 +8,9 @@ import java.util.function.Consumer;
 /** Sets the defaults of an object. */
 @FunctionalInterface
 public interface Defaults {
-  /** Of kinds that have none. */
   Defaults NONE = object -> {};
 
-  /** Of kinds that have none but a status, which is written as {@code {}} when there is none. */
+  /** Only adds an empty status if there is none. */
   Defaults STATUS = withStatus(NONE);
 
   void apply(ObjectNode object);

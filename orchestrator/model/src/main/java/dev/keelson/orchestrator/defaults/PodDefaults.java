@@ -75,7 +75,7 @@ public final class PodDefaults {
     template(template.template());
   }
 
-  /** What is not asked for is asked for as much as may be used. */
+  /** Defaults missing requests to the limits. */
   private static void requests(Container container) {
     var resources = container.resources();
     if (!resources.limits().isEmpty()) {

@@ -30,7 +30,7 @@ final class ResourceDefaults {
     defaults.texts().forEach(amounts.texts()::putIfAbsent);
   }
 
-  /** What is no amount has been refused when the object was read. */
+  /** Rounds up to thousandths. Decoding has already rejected invalid quantities. */
   private static String rounded(String text) {
     try {
       var quantity = Quantity.parse(text);

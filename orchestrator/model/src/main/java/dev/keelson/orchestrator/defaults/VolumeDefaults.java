@@ -19,7 +19,6 @@ import dev.keelson.orchestrator.types.core.v1.VolumeSource;
 
 /** The defaults of volumes and claims. */
 public final class VolumeDefaults {
-  /** 0644: everyone can read it. */
   private static final int FILE_MODE = 0644;
 
   private static final int TOKEN_SECONDS = 3600;
@@ -51,7 +50,7 @@ public final class VolumeDefaults {
     ContainerDefaults.references(file.fieldRef(), file.resourceFieldRef());
   }
 
-  /** Those that pods and persistent volumes share. */
+  /** Defaults the volume sources that pods and persistent volumes share. */
   private static void sources(VolumeSource source) {
     if (source.hasHostPath() && !source.hostPath().hasType()) {
       source.hostPath().setTypeText("");

@@ -107,7 +107,7 @@ public final class WorkloadDefaults {
     }
   }
 
-  /** The job's own defaults are filled in when it is made. */
+  /** The job's own defaults are filled in when the Job is created. */
   public static void cronJob(CronJob cronJob) {
     var spec = cronJob.editSpec();
     if (spec.hasJobTemplate()) {

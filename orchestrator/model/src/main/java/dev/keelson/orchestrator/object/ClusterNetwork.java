@@ -43,7 +43,7 @@ public record ClusterNetwork(Mode mode, boolean networkPolicy, boolean servicePr
       return Stream.of(values()).filter(mode -> mode.text().equals(text)).findFirst();
     }
 
-    /** As in the flag and the annotation. */
+    /** Returns the name used in the flag and the annotation. */
     public String text() {
       return name().toLowerCase(Locale.ROOT);
     }

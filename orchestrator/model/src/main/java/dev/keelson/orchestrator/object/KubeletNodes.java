@@ -4,8 +4,8 @@ import dev.keelson.orchestrator.types.core.v1.Node;
 import dev.keelson.orchestrator.types.core.v1.NodeSystemInfo;
 
 /**
- * Nodes that run Kubernetes' own kubelet have no DNS server. Their service proxy sends queries to the agents of other
- * nodes, through a Service that a controller maintains.
+ * Recognizes nodes that run Kubernetes' own kubelet, and so have no DNS server. Their service proxy sends queries to
+ * the agents of other nodes, through a Service that a controller maintains.
  */
 public final class KubeletNodes {
   /** The name of that Service, in kube-system. */
@@ -15,18 +15,21 @@ public final class KubeletNodes {
 
   private KubeletNodes() {}
 
-  /** False for an {@linkplain #isEarlierAgent earlier agent}, which does not answer other nodes. */
+  /**
+   * Whether the node runs Keelson's agent. False for an {@linkplain #isEarlierAgent earlier agent}, which does not
+   * answer other nodes.
+   */
   public static boolean hasAgent(Node node) {
     return node.status().nodeInfo().kubeletVersion().contains("keelson");
   }
 
-  /** False for hollow nodes, and for a node that has not reported its runtime yet. */
+  /** Whether the node runs kubelet. False for a hollow node, and for one that has not reported its runtime yet. */
   public static boolean hasKubelet(Node node) {
     var nodeInfo = node.status().nodeInfo();
     return hasRuntime(nodeInfo) && !hasAgent(node) && !isEarlierAgent(nodeInfo);
   }
 
-  /** The releases that did not report their own version all claimed to be this kubelet. */
+  /** Whether the node runs an early Keelson release, all of which reported kubelet v1.32.0. */
   public static boolean isEarlierAgent(NodeSystemInfo nodeInfo) {
     return nodeInfo.kubeletVersion().equals("v1.32.0") && hasRuntime(nodeInfo);
   }

@@ -21,7 +21,7 @@ public final class Metadata {
     return copy;
   }
 
-  /** Empty when absent. */
+  /** Returns a string field; empty if absent. */
   public static String text(JsonNode object, String field) {
     return object.path("metadata").path(field).asText("");
   }
@@ -38,7 +38,7 @@ public final class Metadata {
     return text(object, "uid");
   }
 
-  /** Empty when absent; opaque to clients, the store's revision to us. */
+  /** Returns the resourceVersion, which is the store's revision; empty if absent. */
   public static String resourceVersion(JsonNode object) {
     return text(object, "resourceVersion");
   }
@@ -67,7 +67,7 @@ public final class Metadata {
     }
   }
 
-  /** Gives the new object the old one's value of a field, or none. */
+  /** Copies a metadata field from the old object, or removes it if the old object lacks it. */
   public static void keep(ObjectNode object, JsonNode old, String field) {
     var value = old.path("metadata").path(field);
     if (value.isMissingNode()) {

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The namespace and name of an object.
  *
- * @param namespace empty for resources of the cluster
+ * @param namespace empty for cluster-scoped objects
  */
 public record ObjectKey(String namespace, String name) implements Comparable<ObjectKey> {
   public static ObjectKey of(ObjectNode object) {
@@ -19,7 +19,7 @@ public record ObjectKey(String namespace, String name) implements Comparable<Obj
     return new ObjectKey(metadata.namespace(), metadata.name());
   }
 
-  /** Of a resource of the cluster. */
+  /** Returns the key of a cluster-scoped object. */
   public static ObjectKey of(String name) {
     return new ObjectKey("", name);
   }

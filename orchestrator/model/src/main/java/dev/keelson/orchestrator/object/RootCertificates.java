@@ -14,9 +14,9 @@ public final class RootCertificates {
   private RootCertificates() {}
 
   /**
-   * Makes one.
+   * Builds the ConfigMap of a namespace.
    *
-   * @param authority the certificates that sign those of the servers, in PEM
+   * @param authority the API servers' CA certificates, in PEM
    */
   public static ConfigMap configMap(String namespace, String authority) {
     var map = ConfigMap.create();

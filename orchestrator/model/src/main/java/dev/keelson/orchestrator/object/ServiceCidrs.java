@@ -8,7 +8,7 @@ import java.util.List;
 
 /** Reads ServiceCIDRs and IPAddresses, for the allocator and the controller alike. */
 public final class ServiceCidrs {
-  /** The name of the one that stands for {@code --service-cluster-ip-range}. */
+  /** The name of the ServiceCIDR that stands for {@code --service-cluster-ip-range}. */
   public static final String DEFAULT = "kubernetes";
   public static final String MANAGED_BY = "ipaddress.kubernetes.io/managed-by";
   public static final String ALLOCATOR = "ipallocator.k8s.io";

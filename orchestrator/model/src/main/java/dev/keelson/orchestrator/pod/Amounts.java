@@ -19,7 +19,7 @@ public record Amounts(Map<String, Quantity> byName) {
     byName = Collections.unmodifiableMap(new TreeMap<>(byName));
   }
 
-  /** Parses the quantities of a view once. They must have been found valid. */
+  /** Parses the quantities of a view once. They must have been validated. */
   public static Amounts of(Map<String, Quantity> list) {
     return list.isEmpty() ? NONE : new Amounts(list);
   }
@@ -28,7 +28,7 @@ public record Amounts(Map<String, Quantity> byName) {
     return Optional.ofNullable(byName.get(name));
   }
 
-  /** Zero when absent. */
+  /** Returns zero for an absent resource. */
   public Quantity get(String name) {
     return byName.getOrDefault(name, Quantity.ZERO);
   }
@@ -54,12 +54,12 @@ public record Amounts(Map<String, Quantity> byName) {
     return merge(other, Quantity::plus);
   }
 
-  /** The larger one of each. */
+  /** Returns the maximum for each resource. */
   public Amounts max(Amounts other) {
     return merge(other, (one, two) -> one.compareTo(two) >= 0 ? one : two);
   }
 
-  /** The smaller one of each. */
+  /** Returns the minimum for each resource. */
   public Amounts min(Amounts other) {
     return merge(other, (one, two) -> one.compareTo(two) <= 0 ? one : two);
   }
@@ -69,7 +69,7 @@ public record Amounts(Map<String, Quantity> byName) {
     return others.merge(this, (_, own) -> own);
   }
 
-  /** By how much each is more than in the other; nothing when it is less. */
+  /** Returns by how much each resource exceeds the other's amount, or zero if it does not. */
   public Amounts excess(Amounts other) {
     var more = new TreeMap<String, Quantity>();
     byName.forEach((name, amount) -> {
@@ -88,7 +88,7 @@ public record Amounts(Map<String, Quantity> byName) {
         .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue)));
   }
 
-  /** As kube-apiserver prints them in refusals: {@code cpu=1,pods=3}. */
+  /** Formats the amounts as in kube-apiserver's errors: {@code cpu=1,pods=3}. */
   public String text() {
     return byName.entrySet().stream().map(entry -> entry.getKey() + "=" + entry.getValue().text())
         .collect(Collectors.joining(","));

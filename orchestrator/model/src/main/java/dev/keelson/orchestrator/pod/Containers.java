@@ -19,7 +19,7 @@ public final class Containers {
     return containers;
   }
 
-  /** All, in the order in which Kubernetes visits them: initial, regular, ephemeral. */
+  /** Returns all containers in Kubernetes' order: init, app, ephemeral. */
   public static List<Container> all(PodSpec spec) {
     var containers = withResources(spec);
     spec.ephemeralContainers().forEach(each -> containers.add(Container.of(each.json())));

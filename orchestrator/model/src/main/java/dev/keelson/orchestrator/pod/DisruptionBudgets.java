@@ -6,25 +6,25 @@ import dev.keelson.orchestrator.types.policy.v1.PodDisruptionBudget;
 import dev.keelson.orchestrator.types.policy.v1.PodDisruptionBudgetStatus;
 import java.time.Instant;
 
-/** What evictions and the disruption controller share. */
+/** The PodDisruptionBudget logic that the eviction API and the disruption controller share. */
 public final class DisruptionBudgets {
   private static final String CONDITION = "DisruptionAllowed";
 
   private DisruptionBudgets() {}
 
-  /** Whether a budget protects a pod: an empty selector means all, none at all means none. */
+  /** Whether a budget protects a pod: an empty selector matches all pods, a missing one none. */
   public static boolean protects(PodDisruptionBudget budget, Pod pod) {
     var selector = budget.spec().selector();
     return selector.isPresent() && LabelSelector.of(selector).matches(pod.metadata().labels());
   }
 
-  /** Says in a budget's status whether it allows a disruption (kubernetes' UpdateDisruptionAllowedCondition). */
+  /** Sets the DisruptionAllowed condition, like Kubernetes' UpdateDisruptionAllowedCondition. */
   public static void putCondition(PodDisruptionBudgetStatus status, Instant now) {
     boolean allowed = status.disruptionsAllowed() > 0;
     putCondition(status, allowed, allowed ? "SufficientPods" : "InsufficientPods", "", now);
   }
 
-  /** Says why a budget cannot be computed, and allows nothing until it can. */
+  /** Records why a budget cannot be computed, and allows no disruptions until it can. */
   public static void putFailure(PodDisruptionBudgetStatus status, String why, Instant now) {
     status.setDisruptionsAllowed(0);
     putCondition(status, false, "SyncFailed", why, now);

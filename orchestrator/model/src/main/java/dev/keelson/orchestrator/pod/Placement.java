@@ -16,7 +16,7 @@ public final class Placement {
 
   private Placement() {}
 
-  /** Whether the pod waits on a node that is not ready no longer than by default, and is not scheduled to one. */
+  /** Whether the pod is never scheduled to a not-ready node, and tolerates one for at most the default time. */
   public static boolean leavesNotReadyNodes(Pod pod) {
     var evicting = Taint.empty().setKey(Taints.NOT_READY).setEffect(TaintEffect.NO_EXECUTE);
     var repelling = Taint.empty().setKey(Taints.NOT_READY).setEffect(TaintEffect.NO_SCHEDULE);

@@ -30,12 +30,12 @@ public final class PodAmounts {
     return limited ? limits(spec).find(resource) : Optional.empty();
   }
 
-  /** Without the pod's overhead. */
+  /** Excludes the pod's overhead. */
   public static Amounts bareRequests(PodSpec spec) {
     return requestsOf(spec).over(containerRequests(spec));
   }
 
-  /** Without the pod's overhead. */
+  /** Excludes the pod's overhead. */
   public static Amounts bareLimits(PodSpec spec) {
     return limitsOf(spec).over(containerLimits(spec));
   }

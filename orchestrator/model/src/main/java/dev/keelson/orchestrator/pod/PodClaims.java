@@ -16,7 +16,7 @@ public final class PodClaims {
   /** Marks the claim that a scheduler creates for extended resources. */
   public static final String EXTENDED_ANNOTATION = "resource.kubernetes.io/extended-resource-claim";
 
-  /** With the name of a DeviceClass, the extended resource that every class provides. */
+  /** The prefix of the extended resource that every DeviceClass provides. */
   public static final String CLASS_RESOURCE = "deviceclass.resource.kubernetes.io/";
 
   private PodClaims() {}
@@ -52,7 +52,7 @@ public final class PodClaims {
     return entry.hasResourceClaimTemplateName();
   }
 
-  /** What was generated for an entry of {@code spec.resourceClaims}. It has no claim's name if none is needed. */
+  /** Returns the status of a templated entry of {@code spec.resourceClaims}. It names no claim if none is needed. */
   public static Optional<PodResourceClaimStatus> status(Pod pod, PodResourceClaim entry) {
     return isGenerated(entry) ? pod.status().resourceClaimStatuses().find(entry.name()) : Optional.empty();
   }

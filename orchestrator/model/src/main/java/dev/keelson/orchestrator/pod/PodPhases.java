@@ -7,7 +7,7 @@ import dev.keelson.orchestrator.types.core.v1.PodPhase;
 public final class PodPhases {
   private PodPhases() {}
 
-  /** Whether it will never run again, and has given back all that it took. */
+  /** Whether the pod is in a terminal phase, and so holds no resources. */
   public static boolean isEnded(Pod pod) {
     var phase = pod.status().phase();
     return phase == PodPhase.SUCCEEDED || phase == PodPhase.FAILED;

@@ -12,7 +12,7 @@ import java.util.Set;
 public final class PodReferences {
   private PodReferences() {}
 
-  /** The first kind that it refers to, named as in kube-apiserver's NodeRestriction. */
+  /** Returns the first kind that the spec refers to, named as in kube-apiserver's NodeRestriction. */
   public static Optional<String> first(PodSpec spec) {
     if (!spec.serviceAccountName().isEmpty()) {
       return Optional.of("a service account");
@@ -33,7 +33,7 @@ public final class PodReferences {
     return spec.resourceClaims().isEmpty() ? Optional.empty() : Optional.of("resourceclaims");
   }
 
-  /** The same for the references that NodeRestriction has known since 1.34. */
+  /** Returns the first of the indirect references that NodeRestriction has checked since 1.34. */
   public static Optional<String> firstImplied(PodSpec spec) {
     for (var volume : spec.volumes()) {
       if (volume.hasCsi()) {

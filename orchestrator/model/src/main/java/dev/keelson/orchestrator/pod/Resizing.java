@@ -45,7 +45,7 @@ public final class Resizing {
     return effective;
   }
 
-  /** Whether the node has refused the desired resources for good. */
+  /** Whether the node has permanently rejected the desired resources. */
   public static boolean isInfeasible(Pod pod) {
     return pod.status().conditions().stream().anyMatch(condition ->
         condition.type().equals("PodResizePending") && condition.reason().equals("Infeasible"));

@@ -4,14 +4,14 @@ import dev.keelson.orchestrator.types.core.v1.Container;
 import dev.keelson.orchestrator.types.core.v1.Pod;
 
 /**
- * A deletion withdraws a pod's endpoint and stops the pod at the same time, so a request may still arrive after the
- * stop. A controller that deletes a pod without need first requests a delay, during which the pod keeps serving.
+ * Keeps a deleted pod serving for a few seconds. A deletion removes the pod's endpoint and stops the pod at the same
+ * time, so requests may arrive after the stop. Controllers request the delay before a voluntary deletion.
  */
 public final class StopDelay {
   /** A pod requests the delay with the value {@code "true"}. */
   public static final String ANNOTATION = "keelson.dev/delay-stop";
 
-  /** Enough for the endpoint controllers, and for the nodes to write their rules. */
+  /** Long enough for the endpoint controllers and the nodes' service proxies to react. */
   private static final long SECONDS = 3;
 
   private StopDelay() {}
@@ -20,7 +20,7 @@ public final class StopDelay {
     return pod.annotation(ANNOTATION).equals("true");
   }
 
-  /** The container as it is to be stopped. A hook of its own takes precedence, and sidecars stop later anyway. */
+  /** Adds a sleep as the preStop hook, unless the container has a hook or is a sidecar, which stops later anyway. */
   public static Container applyTo(Container container, Pod pod) {
     if (!isRequested(pod) || !pod.isDeleting() || PodPhases.isForceDeleted(pod) || container.lifecycle().hasPreStop()
         || pod.spec().containers().stream().noneMatch(main -> main.name().equals(container.name()))) {

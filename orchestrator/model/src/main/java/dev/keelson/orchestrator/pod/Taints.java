@@ -11,7 +11,7 @@ public final class Taints {
 
   private Taints() {}
 
-  /** Whether the node lifecycle sends pods away by it. */
+  /** Whether this is the NoExecute taint of a not-ready or unreachable node. */
   public static boolean isOfNodeDown(Taint taint) {
     return taint.effect() == TaintEffect.NO_EXECUTE
         && (taint.key().equals(NOT_READY) || taint.key().equals(UNREACHABLE));

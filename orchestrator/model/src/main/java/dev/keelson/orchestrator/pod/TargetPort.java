@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 public final class TargetPort {
   private TargetPort() {}
 
-  /** Empty if the target is a name that the pod does not have. */
+  /** Returns empty if the target is a name that the pod does not have. */
   public static OptionalInt of(ServicePort port, Pod pod) {
     var target = port.targetPort();
     if (!target.isText()) {
@@ -24,7 +24,7 @@ public final class TargetPort {
         .mapToInt(ContainerPort::containerPort).findFirst();
   }
 
-  /** Those that run as long as the pod does. */
+  /** Returns the app containers and sidecars. */
   private static Stream<Container> containers(Pod pod) {
     var spec = pod.spec();
     return Stream.concat(spec.containers().stream(), spec.initContainers().stream().filter(Containers::isSidecar));

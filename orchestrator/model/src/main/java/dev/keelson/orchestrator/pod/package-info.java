@@ -1,11 +1,11 @@
 /**
  * What server, controllers, scheduler and agent read from pods: phase, containers, resource requests, QoS class,
- * references to other objects, disruption budgets, the features that they need of a node, the taints
- * that they tolerate.
+ * references to other objects, disruption budgets, the features that they need of a node, the taints that they
+ * tolerate.
  *
- * <p>Enter at {@link dev.keelson.orchestrator.pod.PodAmounts}. No state.
+ * <p>Start at {@link dev.keelson.orchestrator.pod.PodAmounts}. It is stateless, and runs on the caller's thread.
  *
- * <p>Must not know: who asks, where objects come from.
+ * <p>Must not know: its callers, where objects come from.
  */
 @NullMarked
 package dev.keelson.orchestrator.pod;

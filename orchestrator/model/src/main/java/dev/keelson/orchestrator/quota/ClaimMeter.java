@@ -61,7 +61,7 @@ final class ClaimMeter implements Meter {
         && (classes.isEmpty() ? scope.admits("") : classes.stream().anyMatch(scope::admits));
   }
 
-  /** The status of a quota is invalid with a fraction for a storage class, and 1.1Gi has one. */
+  /** Rounds up: 1.1Gi is a fractional number of bytes, which a quota's status rejects for a storage class. */
   private static Quantity wholeBytes(Quantity storage) {
     var whole = storage.amount().setScale(0, RoundingMode.UP);
     return whole.compareTo(storage.amount()) == 0 ? storage : Quantity.parse(whole.toPlainString());

@@ -11,9 +11,9 @@ import java.util.function.Function;
 /**
  * The other objects that the usage of a ResourceClaim depends on.
  *
- * @param deviceClass by its name
- * @param servedPod for a claim, the pod for whose extended resources a scheduler has created it. That pod is charged
- *     for the same devices. Any user can set an owner, so that alone is no proof
+ * @param deviceClass finds a DeviceClass by name
+ * @param servedPod finds the pod for whose extended resources a scheduler has created a claim. That pod is charged for
+ *     the same devices. Any user can set an owner, so that alone is no proof
  */
 public record DeviceClaimLookup(
     Function<String, Optional<DeviceClass>> deviceClass, Function<ResourceClaim, Optional<Pod>> servedPod) {

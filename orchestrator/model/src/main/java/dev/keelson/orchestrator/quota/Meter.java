@@ -9,7 +9,7 @@ import java.util.Set;
 /** Computes what objects of one kind use of a quota. */
 public interface Meter {
   /**
-   * For one resource.
+   * Returns the meter of a resource.
    *
    * @param resource such as {@code deployments.apps}
    * @param now pods whose grace period is over use nothing, even if their node has not confirmed that
@@ -31,15 +31,14 @@ public interface Meter {
 
   Amounts usage(ApiObject object);
 
-  /** Those of the names that a quota limits which objects of this kind use. */
+  /** Returns the names in {@code hard} that objects of this kind are charged to. */
   Set<String> covered(Set<String> hard);
 
-  /** Whether the object is one of those that the quota is for. */
   default boolean isWithin(Scope scope, ApiObject object) {
     return false;
   }
 
-  /** What the object must say before it can be charged for these names, if it does not. */
+  /** Returns an error message if the object lacks requests or limits that these names require. */
   default Optional<String> missing(Set<String> covered, ApiObject object) {
     return Optional.empty();
   }

@@ -29,10 +29,7 @@ final class PodMeter implements Meter {
   private static final String HUGE_PAGES = "hugepages-";
   private static final List<String> COMPUTE = List.of("cpu", "memory", "ephemeral-storage");
 
-  /**
-   * A pod must say how much of these it wants when a quota limits them. Kubernetes calls that a mistake that is not to
-   * be repeated with other resources.
-   */
+  /** The resources that every container must specify if a quota limits them. Kubernetes adds no others. */
   private static final Set<String> DEMANDED =
       Set.of("cpu", "memory", "requests.cpu", "requests.memory", "limits.cpu", "limits.memory");
 
@@ -61,8 +58,8 @@ final class PodMeter implements Meter {
   }
 
   /**
-   * When a pod that is being deleted is past all patience, as it hangs on a node that is lost. Kubernetes adds the
-   * grace to a time in which it is already: clocks differ.
+   * Returns when a terminating pod stops counting, for example on a lost node. Like Kubernetes, it adds the grace
+   * period to a deletionTimestamp that already includes it, which allows for clock skew.
    */
   static Optional<Instant> end(Pod pod) {
     return pod.metadata().deletionTimestamp()
@@ -136,7 +133,7 @@ final class PodMeter implements Meter {
     return name.startsWith(REQUESTS + PodClaims.CLASS_RESOURCE) || (name.startsWith(REQUESTS) && isExtended(name));
   }
 
-  /** Not one of Kubernetes itself: {@code nvidia.com/gpu}. */
+  /** Whether the name is an extended resource, such as {@code nvidia.com/gpu}. */
   private static boolean isExtended(String name) {
     return name.contains("/") && !name.contains("kubernetes.io/") && !name.contains(".storageclass.storage.k8s.io/");
   }

@@ -21,7 +21,7 @@ final class PodScopes {
     };
   }
 
-  /** It will end by itself. */
+  /** Whether the pod has an active deadline. */
   static boolean isTerminating(PodSpec spec) {
     return spec.activeDeadlineSeconds().orElse(-1) >= 0;
   }

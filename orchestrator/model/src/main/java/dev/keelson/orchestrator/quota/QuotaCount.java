@@ -25,7 +25,7 @@ public final class QuotaCount {
   /**
    * The usage of everything that {@code spec.hard} limits, as far as it can be measured.
    *
-   * @param objects those of the quota's namespace, by resource, such as {@code deployments.apps}
+   * @param objects returns the namespace's objects of a resource such as {@code deployments.apps}
    */
   public static Amounts of(ResourceQuota quota, Function<String, List<? extends ApiObject>> objects,
       DeviceClaimLookup devices, Instant now) {
@@ -43,7 +43,7 @@ public final class QuotaCount {
     return new Amounts(used);
   }
 
-  /** When the next pod that is being deleted stops counting, although there may be no event for its end. */
+  /** Returns when the next terminating pod stops counting. No watch event marks that moment. */
   public static Optional<Instant> nextExpiry(Collection<Pod> pods, Instant now) {
     return pods.stream().flatMap(pod -> PodMeter.end(pod).stream()).filter(end -> end.isAfter(now))
         .min(Instant::compareTo);

@@ -8,7 +8,7 @@ import java.util.List;
 
 /** A scope of a quota: a condition for its objects. */
 public record Scope(ResourceQuotaScope name, ScopeSelectorOperator operator, List<String> values) {
-  /** All that the quota names. */
+  /** Returns the quota's scopes and the expressions of its scope selector. */
   public static List<Scope> of(ResourceQuota quota) {
     var scopes = new ArrayList<Scope>();
     for (var name : quota.spec().scopes()) {
@@ -26,7 +26,7 @@ public record Scope(ResourceQuotaScope name, ScopeSelectorOperator operator, Lis
       case EXISTS -> !value.isEmpty();
       case DOES_NOT_EXIST -> value.isEmpty();
       case IN -> !value.isEmpty() && values.contains(value);
-      // As with labels, what has no value is not in.
+      // As with labels, a missing value matches NotIn.
       case NOT_IN -> !values.contains(value);
       default -> false;
     };

@@ -44,7 +44,7 @@ final class ServiceMeter implements Meter {
     return covered;
   }
 
-  /** A balancer may go without node ports, other than those that are asked for by number. */
+  /** Counts a load balancer's node ports. Without automatic allocation, only explicit ones count. */
   private static int balancedPorts(ServiceSpec spec) {
     if (spec.allocateLoadBalancerNodePorts().orElse(true)) {
       return spec.ports().size();

@@ -1,8 +1,8 @@
 /**
  * Computes how much objects use of a ResourceQuota, for admission and for the quota controller.
  *
- * <p>Enter at {@link dev.keelson.orchestrator.quota.QuotaCount}, or at a {@link dev.keelson.orchestrator.quota.Meter}
- * for one object. No state.
+ * <p>Start at {@link dev.keelson.orchestrator.quota.QuotaCount}, or at a {@link dev.keelson.orchestrator.quota.Meter}
+ * for one object. It is stateless, and runs on the caller's thread.
  *
  * <p>Must not know: where objects come from, what happens when a quota is exceeded.
  */

@@ -45,12 +45,11 @@ public enum Release {
     return minor;
   }
 
-  /** Such as {@code v1.36.4+keelson}. With a hyphen, Helm would take it for a pre-release. */
+  /** Returns a version such as {@code v1.36.4+keelson}. With a hyphen, Helm would take it for a pre-release. */
   public String gitVersion() {
     return "v" + this + "." + patch + "+keelson";
   }
 
-  /** Such as {@code 1.36}. */
   @Override
   public String toString() {
     return "1." + minor;

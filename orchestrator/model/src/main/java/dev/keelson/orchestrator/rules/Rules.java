@@ -44,7 +44,7 @@ public final class Rules {
     return new Rules(release, true);
   }
 
-  /** Of an object that is to be created; a name has been generated and defaults are filled in. */
+  /** Validates a new object, after name generation and defaulting. */
   public <F extends FieldValue> List<FieldError> create(KindRules<F> rules, boolean namespaced, ObjectNode object) {
     var errors = new ArrayList<FieldError>();
     var value = rules.cursor().apply(value(object, errors));
@@ -77,7 +77,6 @@ public final class Rules {
     return error.path().matches("metadata\\.(name|generateName)") && error.reason().equals("FieldValueInvalid");
   }
 
-  /** Of an object that is to take the old one's place. */
   public <F extends FieldValue> List<FieldError> update(KindRules<F> rules, ObjectNode object, ObjectNode old) {
     return changed(rules.cursor(), object, old, (now, before) -> {
       finalizers(rules, now);
@@ -86,7 +85,7 @@ public final class Rules {
     });
   }
 
-  /** Of an object whose status is to be written; the rest has been taken from the old one. */
+  /** Validates a status update. All other fields have been copied from the old object. */
   public <F extends FieldValue> List<FieldError> status(KindRules<F> rules, ObjectNode object, ObjectNode old) {
     return changed(rules.cursor(), object, old, (now, before) -> {
       if (!now.legacyRules() && !rules.has(MetadataRule.STATUS_IGNORES_FINALIZERS)) {
@@ -99,7 +98,7 @@ public final class Rules {
     });
   }
 
-  /** Of a pod to which containers are added through its subresource. */
+  /** Validates an update of the {@code ephemeralcontainers} subresource. */
   public List<FieldError> ephemeralContainers(ObjectNode pod, ObjectNode old) {
     // Not ratcheted: a mirror pod has the same error when nothing changes.
     var errors = new ArrayList<FieldError>();
@@ -107,7 +106,7 @@ public final class Rules {
     return errors.isEmpty() ? changed(PodField::of, pod, old, PodChanges::ephemeralChanged) : errors;
   }
 
-  /** Of a pod whose resources are changed through its subresource. */
+  /** Validates an update of the {@code resize} subresource. */
   public List<FieldError> resize(ObjectNode pod, ObjectNode old) {
     // Only the spec's rules are ratcheted: a pod that cannot be resized has the same error when nothing changes.
     var errors = new ArrayList<FieldError>();
@@ -121,13 +120,13 @@ public final class Rules {
     return errors;
   }
 
-  /** Of a certificate request that is approved or denied through its subresource. */
+  /** Validates an update of a CertificateSigningRequest's {@code approval} subresource. */
   public List<FieldError> approval(ObjectNode request, ObjectNode old) {
     return status(AccessRules.APPROVAL, request, old);
   }
 
   /**
-   * Of the spelling of IP addresses and CIDRs, in any built-in kind.
+   * Validates the spelling of IP addresses and CIDRs, in any built-in kind.
    *
    * @param subresource empty for the object itself
    * @param old missing at creation

@@ -9,8 +9,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Creates the shapes of custom resources from the structural schemas in their definitions, so that decoding, merging
- * and field management work as for built-in kinds.
+ * Creates the shapes of custom resources from the structural schemas in their CRDs, so that decoding, merging and field
+ * management work as for built-in kinds.
  */
 public final class CustomShapes {
   private static final String OPEN = "x-kubernetes-preserve-unknown-fields";
@@ -50,7 +50,7 @@ public final class CustomShapes {
     return field(name, shape(name, schema), required, Optional.ofNullable(schema.get("default")));
   }
 
-  /** A pointer: what is absent stays so, and an explicit zero too. */
+  /** Creates the field as a pointer, so that decoding preserves both absence and explicit zeros. */
   private static Field field(String name, Shape shape, boolean required, Optional<JsonNode> initial) {
     var atomic = shape instanceof StructShape struct && struct.atomic();
     return new Field(name, shape, required, true, true, atomic, PatchStrategy.NONE, initial);
@@ -91,7 +91,7 @@ public final class CustomShapes {
     return new ListShape(shape(name, items(schema)), type, type == ListType.MAP ? keys : List.of());
   }
 
-  /** What a list keeps of unknown members, its items keep, and lists in it too. */
+  /** Returns the schema of the items, which inherit the list's x-kubernetes-preserve-unknown-fields. */
   private static JsonNode items(JsonNode list) {
     var items = list.path("items");
     return isOpen(list) && items instanceof ObjectNode schema && !isOpen(items)

@@ -6,10 +6,11 @@ import java.util.Optional;
 /**
  * A field of a struct.
  *
- * @param name as JSON writes it
- * @param required what Go's type marks as required (OpenAPI's {@code required}); validation decides for itself
+ * @param name the name in JSON
+ * @param required whether OpenAPI lists it as required; validation has its own rules
  * @param omitEmpty Go leaves the field out of JSON when it is empty
- * @param pointer Go tells "empty" from "absent": an explicit zero or false stays, and what is absent is not written
+ * @param pointer Go distinguishes "empty" from "absent": an explicit zero or false stays, and what is absent is not
+ *     written
  * @param atomic the value, a struct, is owned and replaced as a whole by server-side apply
  * @param initial the schema's own default, for OpenAPI and for keys of map lists; kinds' defaults are elsewhere
  */

@@ -5,11 +5,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A row of the table.
+ * A field's row in {@code kube-schema.tsv}.
  *
  * @param json the name in JSON; {@link #INLINE} for embedded structs
- * @param number in protobuf; 0 where there is none
- * @param repeated protobuf repeats it; of no use for plain slices, for which the table is not sure
+ * @param number the protobuf field number; 0 if there is none
+ * @param repeated whether it is a repeated field in protobuf; unreliable for plain slices
  */
 record FieldRow(
     String json,

@@ -27,7 +27,7 @@ final class GoTypes {
       Map.entry("JSONSchemaPropsOrBool", AnyShape.ANY),
       Map.entry("JSONSchemaPropsOrStringArray", AnyShape.ANY));
 
-  /** Imports, by the names that k8s.io/api's files give them; where there are two, the first that has the type. */
+  /** The packages behind the import aliases of k8s.io/api. If there are two, the first with the type wins. */
   private static final Map<String, List<String>> IMPORTS = Map.of(
       "metav1", List.of("meta/v1"),
       "v1", List.of("core/v1", "meta/v1"),
@@ -97,7 +97,7 @@ final class GoTypes {
     return new StructShape(groupVersion, goType, false);
   }
 
-  /** A struct that has to be there. */
+  /** Returns a struct that must exist. */
   StructShape struct(String goType, String groupVersion) {
     return known(goType, groupVersion).orElseThrow(
         () -> new IllegalStateException("kube-schema.tsv: " + goType + " in " + groupVersion + " is not a struct"));

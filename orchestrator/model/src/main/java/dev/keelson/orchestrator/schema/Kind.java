@@ -14,7 +14,6 @@ public record Kind(String group, String version, String kind, boolean clusterSco
 
   private static final Map<String, String> GROUPS = groups();
 
-  /** As in objects: {@code v1}, {@code apps/v1}. */
   public String apiVersion() {
     return group.isEmpty() ? version : group + "/" + version;
   }
@@ -40,7 +39,7 @@ public record Kind(String group, String version, String kind, boolean clusterSco
         row.clusterScoped(), shape);
   }
 
-  /** The table names groups as k8s.io/api names its folders. */
+  /** Returns the API group for a folder name of k8s.io/api, which the table uses. */
   public static String groupOf(String folder) {
     return GROUPS.getOrDefault(folder, folder);
   }

@@ -17,12 +17,12 @@ public final class Schema {
     this.kinds = kinds;
   }
 
-  /** The table as bytes: what is made of it changes when these do. */
+  /** Returns the table's bytes, which identify the version of everything derived from it. */
   public byte[] table() {
     return Table.bytes();
   }
 
-  /** Of the table that comes with the program. To read it costs a few tens of milliseconds: once per process. */
+  /** Returns the built-in schema. The first call reads it, which takes tens of milliseconds. */
   public static Schema load() {
     return Loaded.SCHEMA;
   }
@@ -39,9 +39,9 @@ public final class Schema {
   }
 
   /**
-   * A struct by the table's names.
+   * Finds a struct by the table's names.
    *
-   * @param groupVersion of the table: {@code core/v1}
+   * @param groupVersion the table's name, such as {@code core/v1}
    * @param type Go's name: {@code PodSpec}
    */
   public Optional<StructShape> type(String groupVersion, String type) {
@@ -49,7 +49,7 @@ public final class Schema {
   }
 
   /**
-   * A kind by the names that clients use. Options and Status are known in every group and version.
+   * Finds a kind by the names that clients use. Options and Status are known in every group and version.
    *
    * @param apiVersion as in objects: {@code v1}, {@code rbac.authorization.k8s.io/v1}
    */
@@ -58,7 +58,7 @@ public final class Schema {
     return own.isPresent() ? own : Optional.ofNullable(kinds.get(Kind.META + "/" + kind));
   }
 
-  /** In the table's order, lists and options among them. */
+  /** Returns all kinds, including lists and options, in the table's order. */
   public List<Kind> kinds() {
     return List.copyOf(kinds.values());
   }

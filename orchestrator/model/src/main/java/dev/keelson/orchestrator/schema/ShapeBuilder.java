@@ -68,7 +68,7 @@ final class ShapeBuilder {
     }
   }
 
-  /** Named slices that protobuf does not repeat are messages: Verbs. */
+  /** Whether this is a named slice, such as Verbs, that protobuf wraps in a message. */
   private static boolean wrapped(FieldRow row, Shape shape) {
     return shape instanceof ListShape && !row.repeated() && !row.goType().startsWith("[]");
   }

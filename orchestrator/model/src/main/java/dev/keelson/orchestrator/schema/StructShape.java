@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A struct with its fields; those of embedded structs are included. Shapes may be recursive.
+ * A struct with its fields; those of embedded structs are included. Shapes may be recursive. Immutable once built.
  *
  * <p>For a custom resource there is no Go struct: decoded values are kept as they are, and its own schema validates
  * them.
@@ -30,7 +30,7 @@ public final class StructShape implements Shape {
     GO,
     /** A schema; other members are dropped. */
     SCHEMA,
-    /** A schema that lets other members stay. */
+    /** A schema that preserves unknown members. */
     OPEN_SCHEMA
   }
 
@@ -50,12 +50,12 @@ public final class StructShape implements Shape {
     return origin != Origin.GO;
   }
 
-  /** Whether members stay that are not among the fields. */
+  /** Whether unknown members are preserved. */
   public boolean isOpen() {
     return origin == Origin.OPEN_SCHEMA;
   }
 
-  /** As in the table: {@code core/v1}, {@code meta/v1}, {@code rbac/v1}. */
+  /** Returns the table's name for it: {@code core/v1}, {@code meta/v1}, {@code rbac/v1}. */
   public String groupVersion() {
     return groupVersion;
   }
@@ -65,7 +65,7 @@ public final class StructShape implements Shape {
     return type;
   }
 
-  /** Owned and replaced as a whole by server-side apply, unless {@link Field#atomic} says otherwise. */
+  /** Whether server-side apply owns and replaces it as a whole, unless {@link Field#atomic} says otherwise. */
   public boolean atomic() {
     return atomic;
   }
@@ -75,7 +75,7 @@ public final class StructShape implements Shape {
     return position < 0 ? Optional.empty() : Optional.of(fields.get(position));
   }
 
-  /** In the order in which Go writes them. */
+  /** Returns the fields in the order in which Go writes them. */
   public List<Field> fields() {
     return fieldsView;
   }
@@ -95,19 +95,19 @@ public final class StructShape implements Shape {
     return Collections.unmodifiableList(members);
   }
 
-  /** By field number in protobuf. */
+  /** Finds a member by its protobuf field number. */
   public Optional<Member> member(int number) {
     return Optional.ofNullable(numbered.get(number));
   }
 
-  /** While the table is read. */
+  /** Called only while the shape is built. */
   void add(Field field, String goType) {
     positions.put(field.name(), fields.size());
     fields.add(field);
     goTypes.add(goType);
   }
 
-  /** While the table is read. */
+  /** Called only while the shape is built. */
   void add(Member member) {
     members.add(member);
     numbered.put(member.number(), member);

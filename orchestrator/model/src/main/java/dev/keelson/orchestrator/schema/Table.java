@@ -15,7 +15,7 @@ import java.util.Set;
 /**
  * The rows of {@code kube-schema.tsv}, whose header explains the columns.
  *
- * @param fields of each struct, in Go's order
+ * @param fields the fields of each struct, in Go's order
  * @param aliases names of other types, as Go writes them
  * @param atomic structs that server-side apply takes as a whole
  */

@@ -1,9 +1,9 @@
 /**
- * The types and fields of Kubernetes' objects, from one table.
+ * The types and fields of Kubernetes' objects, from the table {@code kube-schema.tsv}.
  *
- * <p>Enter at {@link dev.keelson.orchestrator.schema.Schema}. Shapes are immutable after they were read. Everything
- * that processes objects (decoding, defaults, patches, OpenAPI) walks through an object and its {@link
- * dev.keelson.orchestrator.schema.StructShape} together.
+ * <p>Start at {@link dev.keelson.orchestrator.schema.Schema}. Shapes are immutable once read, so any thread may use
+ * them. Everything that processes objects (decoding, defaults, patches, OpenAPI) walks through an object and its
+ * {@link dev.keelson.orchestrator.schema.StructShape} together.
  *
  * <p>Must not know: a kind by name, HTTP, storage.
  */

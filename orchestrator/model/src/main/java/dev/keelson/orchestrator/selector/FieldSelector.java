@@ -27,10 +27,9 @@ public record FieldSelector(List<Term> terms) {
   }
 
   /**
-   * As in the query parameter {@code fieldSelector}. Which fields there are is not looked at:
-   * {@link SelectableFields#check}.
+   * Parses the query parameter {@code fieldSelector}. {@link SelectableFields#check} checks the field names.
    *
-   * @throws dev.keelson.orchestrator.status.Refusal 400, in Kubernetes' words, when it is not one
+   * @throws dev.keelson.orchestrator.status.Refusal 400 with Kubernetes' message, if it is malformed
    */
   public static FieldSelector parse(String text) {
     return text.isEmpty()
@@ -90,7 +89,7 @@ public record FieldSelector(List<Term> terms) {
     return terms.isEmpty();
   }
 
-  /** Whether all hold. What the fields are is asked of the given function: empty when the object has none. */
+  /** Whether all terms match. The function returns a field's value, or an empty string if it is absent. */
   public boolean matches(UnaryOperator<String> fields) {
     for (var term : terms) {
       if (fields.apply(term.field).equals(term.value) != term.equal) {
@@ -100,7 +99,6 @@ public record FieldSelector(List<Term> terms) {
     return true;
   }
 
-  /** Where {@link SelectableFields#value} knows how to find the fields. */
   public boolean matches(SelectableFields fields, JsonNode object) {
     return matches(field -> fields.value(field, object));
   }

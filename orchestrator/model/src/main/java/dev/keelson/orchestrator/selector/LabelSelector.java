@@ -22,18 +22,15 @@ public record LabelSelector(List<Requirement> requirements) {
   }
 
   /**
-   * As in the query parameter {@code labelSelector}: {@code app=web,tier in (a,b),!old}.
+   * Parses the query parameter {@code labelSelector}: {@code app=web,tier in (a,b),!old}.
    *
-   * @throws dev.keelson.orchestrator.status.Refusal 400, in Kubernetes' words, when it is not one
+   * @throws dev.keelson.orchestrator.status.Refusal 400 with Kubernetes' message, if it is malformed
    */
   public static LabelSelector parse(String text) {
     return text.isEmpty() ? EVERYTHING : new LabelSelector(new LabelSelectorParser(text).requirements());
   }
 
-  /**
-   * Of a {@code metav1.LabelSelector}: {@code {matchLabels, matchExpressions}}. Empty, it matches everything. Operators
-   * that are not known match nothing; validation refuses them.
-   */
+  /** Converts a {@code metav1.LabelSelector}. An unknown operator, which validation rejects, is treated as In. */
   public static LabelSelector of(dev.keelson.orchestrator.types.meta.v1.LabelSelector selector) {
     var requirements = new ArrayList<>(ofLabels(selector.matchLabels()).requirements());
     for (var each : selector.matchExpressions()) {
@@ -42,7 +39,9 @@ public record LabelSelector(List<Requirement> requirements) {
     return new LabelSelector(requirements);
   }
 
-  /** Of {@code matchExpressions} or {@code matchFields} in a node selector term, which can also compare numbers. */
+  /**
+   * Converts {@code matchExpressions} or {@code matchFields} in a node selector term, which can also compare numbers.
+   */
   public static LabelSelector ofNodeSelector(List<NodeSelectorRequirement> expressions) {
     var requirements = new ArrayList<Requirement>();
     for (var each : expressions) {
@@ -56,7 +55,7 @@ public record LabelSelector(List<Requirement> requirements) {
     return new LabelSelector(requirements);
   }
 
-  /** Of a plain map, as services and replication controllers have it. */
+  /** Converts a plain map, such as the selector of a Service. */
   public static LabelSelector ofLabels(Map<String, String> labels) {
     return new LabelSelector(labels.entrySet().stream()
         .map(label -> new Requirement(label.getKey(), Operator.EQUALS, List.of(label.getValue())))
@@ -76,7 +75,7 @@ public record LabelSelector(List<Requirement> requirements) {
     return requirements.isEmpty();
   }
 
-  /** Whether all hold for {@code metadata.labels}; missing is as good as empty. */
+  /** Whether all requirements match {@code metadata.labels}, which may be a missing node. */
   public boolean matches(JsonNode labels) {
     for (var requirement : requirements) {
       var label = labels.get(requirement.key());
@@ -99,7 +98,7 @@ public record LabelSelector(List<Requirement> requirements) {
     return true;
   }
 
-  /** As it can be parsed again; the scale subresource shows it so. */
+  /** Returns the form that {@link #parse} reads and the scale subresource shows. */
   @Override
   public String toString() {
     return requirements.stream().map(Requirement::toString).collect(Collectors.joining(","));

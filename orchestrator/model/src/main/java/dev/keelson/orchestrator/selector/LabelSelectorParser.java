@@ -84,7 +84,7 @@ final class LabelSelectorParser {
     };
   }
 
-  /** Nothing behind the operator means the empty value. */
+  /** Reads a value, which is empty if nothing follows the operator. */
   private String value() {
     if (at(Token.Type.END, Token.Type.COMMA)) {
       return "";
@@ -96,7 +96,7 @@ final class LabelSelectorParser {
     return token.text();
   }
 
-  /** {@code (a,b)}; where a value is missing, as in {@code (,a)} or {@code ()}, the empty one is meant. */
+  /** Reads {@code (a,b)}. A missing value, as in {@code (,a)} or {@code ()}, is the empty string. */
   private Set<String> values() {
     var open = next();
     if (open.type() != Token.Type.OPEN) {
@@ -118,7 +118,7 @@ final class LabelSelectorParser {
     }
   }
 
-  /** Everything outside the operator's place takes "in" and "notin" for words. */
+  /** Returns the next token, treating "in" and "notin" as plain words. */
   private Token peek() {
     return tokens.get(position).asWord();
   }

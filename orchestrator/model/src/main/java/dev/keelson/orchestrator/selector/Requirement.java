@@ -16,7 +16,7 @@ public record Requirement(String key, Operator operator, List<String> values) {
     values = List.copyOf(new TreeSet<>(values));
   }
 
-  /** What is wrong with it, as a selector's parser says it. */
+  /** Returns Kubernetes' parse error if the requirement is invalid. */
   Optional<String> problem() {
     var wrongKey = Labels.key(key);
     if (!wrongKey.isEmpty()) {
@@ -49,7 +49,7 @@ public record Requirement(String key, Operator operator, List<String> values) {
     };
   }
 
-  /** 0 also when one is no number: such a label matches neither way. */
+  /** Returns 0 if either side is not a number, so that neither Gt nor Lt matches. */
   private int compare(String label) {
     var left = number(label);
     var right = number(values.getFirst());

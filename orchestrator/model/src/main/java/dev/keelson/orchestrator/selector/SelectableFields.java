@@ -15,7 +15,7 @@ public final class SelectableFields {
   /** Only the name and the namespace. */
   public static final SelectableFields NAMES = new SelectableFields(false);
 
-  /** Where the value is, in order of preference, and what counts when it is nowhere. */
+  /** The paths of a field, in order of preference, and its value if all are empty. */
   private record Place(List<List<String>> paths, String initial) {}
 
   private final boolean named;
@@ -38,16 +38,16 @@ public final class SelectableFields {
   }
 
   /**
-   * Beside the name and the namespace.
+   * Returns these fields in addition to the name and the namespace.
    *
-   * @param fields {@code FIELD[:PATH|PATH][=INITIAL]}: without a path the field is where its name says; the first path
-   *     at which there is something counts, and the initial value when there is nothing
+   * @param fields each {@code FIELD[:PATH|PATH][=INITIAL]}. The path defaults to the field's name. The first non-empty
+   *     path gives the value, or else the initial value does
    */
   public static SelectableFields of(String... fields) {
     return new SelectableFields(true, fields);
   }
 
-  /** Of a custom resource: with the JSON paths of its {@code selectableFields}, as {@code .spec.color}. */
+  /** Converts the JSON paths of a CRD's {@code selectableFields}, such as {@code .spec.color}. */
   public static SelectableFields custom(List<String> jsonPaths) {
     return new SelectableFields(true, jsonPaths.stream().map(path -> path.substring(1)).toArray(String[]::new));
   }
@@ -64,12 +64,11 @@ public final class SelectableFields {
     }
   }
 
-  /** All that a selector may name. */
   public Set<String> names() {
     return Set.copyOf(places.keySet());
   }
 
-  /** Empty when the object does not have it. */
+  /** Returns a field's value; its initial value, by default empty, if the object lacks it. */
   public String value(String field, JsonNode object) {
     var place = places.get(field);
     if (place == null) {
@@ -88,7 +87,7 @@ public final class SelectableFields {
     return place.initial;
   }
 
-  /** A list of addresses ({@code status.podIPs}) is as good as its first. */
+  /** Uses the first entry of a list of addresses, such as {@code status.podIPs}. */
   private static String text(JsonNode node) {
     return node.isArray() ? node.path(0).path("ip").asText() : node.asText();
   }

@@ -18,14 +18,14 @@ record Token(Type type, String text) {
     END
   }
 
-  /** In two characters before one: the longest that fits is read. */
+  /** Two-character operators come first, so that the longest match wins. */
   private static final List<String> COMPARISONS = List.of("==", "!=", "=", "<", ">");
 
   Token asWord() {
     return type == Type.KEYWORD ? new Token(Type.WORD, text) : this;
   }
 
-  /** The last is {@link Type#END}. */
+  /** Splits a selector into tokens, the last of which is {@link Type#END}. */
   static List<Token> read(String text) {
     var tokens = new ArrayList<Token>();
     var at = 0;

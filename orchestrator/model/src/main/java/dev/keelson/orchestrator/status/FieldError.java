@@ -11,11 +11,11 @@ import java.util.stream.Collectors;
  * A validation error of a field (apimachinery's field.Error).
  *
  * @param path such as {@code spec.containers[0].name}
- * @param reason of a cause: {@code FieldValueInvalid} and the like
+ * @param reason the cause's reason, such as {@code FieldValueInvalid}
  * @param body what follows the path: {@code Invalid value: "x": must be ...}
  */
 public record FieldError(String path, String reason, String body) {
-  /** Errors that are reported for one object. Three bytes of a request can cause several, each of hundreds of bytes. */
+  /** The most errors reported for one object. Three bytes of a request can cause several long errors. */
   public static final int REPORTED_MAX = 200;
   /** Paths and messages repeat keys and values of the request, which can have megabytes. */
   private static final int CHARS_MAX = 16 << 10;
@@ -44,7 +44,7 @@ public record FieldError(String path, String reason, String body) {
     return new FieldError(path, "FieldValueInvalid", "Invalid value: " + GoQuote.quote(value) + tail(detail));
   }
 
-  /** Without the value, which would say nothing. */
+  /** Returns an error that does not show the value. */
   public static FieldError invalid(String path, String detail) {
     return new FieldError(path, "FieldValueInvalid", "Invalid value" + tail(detail));
   }
@@ -82,12 +82,12 @@ public record FieldError(String path, String reason, String body) {
     return new FieldError(path, "FieldValueTypeInvalid", "Invalid value: " + GoQuote.quote(value) + tail(detail));
   }
 
-  /** As Go prints a list of texts with %#v. */
+  /** Formats a list of strings like Go's %#v. */
   public static String goStrings(Collection<String> texts) {
     return texts.stream().map(GoQuote::quote).collect(Collectors.joining(", ", "[]string{", "}"));
   }
 
-  /** A list of texts as the release prints it in a field error: as JSON since 1.34. */
+  /** Formats a list of strings as the release prints it in a field error: as JSON since 1.34. */
   public static String strings(Collection<String> texts, Release release) {
     return release.atLeast(Release.V1_34)
         ? texts.stream().map(GoQuote::quote).collect(Collectors.joining(",", "[", "]"))

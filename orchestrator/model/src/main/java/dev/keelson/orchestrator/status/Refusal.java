@@ -2,9 +2,9 @@ package dev.keelson.orchestrator.status;
 
 import java.util.Optional;
 
-/** A request is rejected, and the client gets a Status. This is a normal result, so it has no stack trace. */
+/** An API error, which the client receives as a Status. This is a normal result, so it has no stack trace. */
 public final class Refusal extends RuntimeException {
-  /** A cause (core's NamespaceTerminatingCause). */
+  /** The reason of core's NamespaceTerminatingCause. */
   public static final String NAMESPACE_TERMINATING = "NamespaceTerminating";
 
   private static final long serialVersionUID = 1;
@@ -39,12 +39,12 @@ public final class Refusal extends RuntimeException {
     this(reason, reason.code(), message, Optional.empty());
   }
 
-  /** The same for a list: {@code token} leads to what can still be had of it. */
+  /** Returns this refusal with a continue token for the rest of a list. */
   public Refusal continuing(String token) {
     return new Refusal(reason, code, text(), details, token);
   }
 
-  /** What {@code metadata.continue} of the Status says; empty for none. */
+  /** Returns the Status's {@code metadata.continue}; empty if there is none. */
   public String continueToken() {
     return continueToken;
   }
@@ -58,7 +58,6 @@ public final class Refusal extends RuntimeException {
     return reason;
   }
 
-  /** The HTTP status code. */
   public int code() {
     return code;
   }
@@ -72,13 +71,13 @@ public final class Refusal extends RuntimeException {
     return reason == Reason.NOT_FOUND && details.map(each -> each.name().isEmpty()).orElse(true);
   }
 
-  /** Whether nothing new is made in the namespace, as it is being deleted; trying again would not help. */
+  /** Whether a creation failed because the namespace is being deleted, so that retrying cannot help. */
   public boolean isNamespaceTerminating() {
     return details.stream().flatMap(each -> each.causes().stream())
         .anyMatch(cause -> cause.reason().equals(NAMESPACE_TERMINATING));
   }
 
-  /** Never null, other than a Throwable's. */
+  /** Returns the message, which is never null. */
   public String text() {
     return String.valueOf(getMessage());
   }

@@ -20,7 +20,7 @@ public final class Refusals {
         Details.of(name, group, resource));
   }
 
-  /** A path of a known version that leads nowhere. */
+  /** Returns the 404 for an unknown path in a known API version. */
   public static Refusal noSuchResource() {
     return new Refusal(Reason.NOT_FOUND, "the server could not find the requested resource", Details.NONE);
   }
@@ -36,7 +36,7 @@ public final class Refusals {
         Details.of(name, group, resource));
   }
 
-  /** The object was changed meanwhile. */
+  /** Returns the conflict for an outdated resourceVersion. */
   public static Refusal modified(String group, String resource, String name) {
     return conflict(group, resource, name, "the object has been modified; please apply your changes to the latest"
         + " version and try again");

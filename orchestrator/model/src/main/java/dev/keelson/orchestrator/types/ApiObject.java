@@ -53,12 +53,12 @@ public class ApiObject extends View {
     return metadata().uid();
   }
 
-  /** Empty if it has none with this key. */
+  /** Returns an empty string if the key is absent. */
   public final String label(String key) {
     return metadata().labels().getOrZero(key);
   }
 
-  /** Empty if it has none with this key. */
+  /** Returns an empty string if the key is absent. */
   public final String annotation(String key) {
     return metadata().annotations().getOrZero(key);
   }

@@ -31,7 +31,7 @@ public record ObjectType<T extends ApiObject>(
         .put(ApiObject.API_VERSION_FIELD, apiVersion()).put(ApiObject.KIND_FIELD, kind));
   }
 
-  /** {@code deployments.apps}, as messages name it. */
+  /** Returns the form used in messages, such as {@code deployments.apps}. */
   @Override
   public String toString() {
     return group.isEmpty() ? plural : plural + "." + group;

@@ -4,12 +4,11 @@ package dev.keelson.orchestrator.user;
 public final class BadCredentials extends RuntimeException {
   private static final long serialVersionUID = 1;
 
-  /** For a reason. */
   public BadCredentials(String why) {
     super(why, null, false, false);
   }
 
-  /** Never null, other than a Throwable's. */
+  /** Returns the message, which is never null. */
   public String why() {
     return String.valueOf(getMessage());
   }

@@ -19,14 +19,14 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/** Finds the user of a client certificate: the common name is the user, each organization a group. Any thread. */
+/** Finds the user of a client certificate: the common name is the user, each organization a group. Thread-safe. */
 public final class ClientCertificates {
   private static final String CLIENT_AUTH = "1.3.6.1.5.5.7.3.2"; // RFC 5280, section 4.2.1.12
   private static final String ANY_PURPOSE = "2.5.29.37.0";
 
   private record Known(User user, Instant since, Instant until) {}
 
-  /** What was verified is forgotten together with the CAs. */
+  /** The CAs with their cache, so that replacing the CAs also drops the verified certificates. */
   private record Trust(List<X509Certificate> authorities, VerifiedCache<Known> known) {
     Trust(List<X509Certificate> authorities) {
       this(authorities, new VerifiedCache<>(VerifiedCache.ENTRIES_MAX));
@@ -84,7 +84,7 @@ public final class ClientCertificates {
     return user;
   }
 
-  /** Returns when the first of those that count expires. */
+  /** Verifies the chain, and returns the earliest expiry in the validated path. */
   private static Instant verify(List<X509Certificate> chain, List<X509Certificate> anchors, Instant now) {
     try {
       if (!isForClients(chain.getFirst())) {
@@ -103,7 +103,7 @@ public final class ClientCertificates {
     }
   }
 
-  /** A client may send its authority along, also as certified by a former one; a path to validate ends before it. */
+  /** Cuts the chain before the first CA. Clients may include the CA, also cross-signed by a former CA. */
   private static List<X509Certificate> withoutAnchors(List<X509Certificate> chain, List<X509Certificate> anchors) {
     var path = new ArrayList<X509Certificate>();
     for (var certificate : chain) {

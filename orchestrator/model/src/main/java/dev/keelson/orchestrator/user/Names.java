@@ -9,13 +9,13 @@ public final class Names {
   public static final String UNAUTHENTICATED = "system:unauthenticated";
   public static final String AUTHENTICATED = "system:authenticated";
 
-  /** May do everything, whatever the rules say. */
+  /** The group that bypasses authorization. */
   public static final String MASTERS = "system:masters";
 
   public static final String NODES = "system:nodes";
   public static final String NODE_PREFIX = "system:node:";
 
-  /** With it agents read what the pod network needs. Every node gets its tokens. */
+  /** The account with which agents read what the pod network needs. Every node can get its tokens. */
   public static final ServiceAccount NODE_AGENTS = new ServiceAccount("kube-system", "keelson-node");
 
   public static final String SERVICE_ACCOUNTS = "system:serviceaccounts";

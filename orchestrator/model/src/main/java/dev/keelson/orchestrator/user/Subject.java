@@ -13,7 +13,7 @@ public record Subject(String commonName, List<String> organizations) {
   private static final String UID = "1.3.6.1.4.1.57683.2";
   private static final String UID_TYPE = "KUBEUID";
 
-  /** Of several common names the last counts, as in Go; the name is empty when there is none. */
+  /** Reads a subject. As in Go, the last common name wins; without any, the name is empty. */
   public static Subject of(X500Principal principal) {
     var names = values(principal, "CN");
     return new Subject(names.isEmpty() ? "" : names.getLast(), values(principal, "O"));

@@ -8,12 +8,12 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
- * A cache of verified credentials, under a digest of them, so that response times reveal nothing about similar ones. It
+ * A cache of verified credentials, keyed by their digest, so that response times reveal nothing about similar ones. It
  * has two generations: when the new one is full, it replaces the old one, and entries that nobody has used since are
- * dropped. Any thread.
+ * dropped. Thread-safe.
  */
 public final class VerifiedCache<V> {
-  /** Certificates and tokens that are known to be good: every kubelet and controller of a large cluster. */
+  /** Enough for every kubelet and controller of a large cluster. */
   public static final int ENTRIES_MAX = 10_000;
 
   private record Halves<V>(Map<ByteBuffer, V> young, Map<ByteBuffer, V> old) {}
@@ -26,12 +26,10 @@ public final class VerifiedCache<V> {
     this.entriesMax = entriesMax;
   }
 
-  /** Under which a credential is remembered. */
   public static ByteBuffer key(byte[] credential) {
     return ByteBuffer.wrap(Sha256.of(credential)).asReadOnlyBuffer();
   }
 
-  /** Empty when it is not known, or not any more. */
   public Optional<V> find(ByteBuffer key) {
     var now = halves.get();
     var young = now.young.get(key);
@@ -43,7 +41,6 @@ public final class VerifiedCache<V> {
     return old;
   }
 
-  /** Remembers it for a while. */
   public void put(ByteBuffer key, V value) {
     var now = halves.get();
     if (now.young.size() >= entriesMax / 2) {

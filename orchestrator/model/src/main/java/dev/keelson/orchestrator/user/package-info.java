@@ -1,8 +1,8 @@
 /**
  * Users and groups, and how certificates prove them to API servers and agents.
  *
- * <p>Enter at {@link dev.keelson.orchestrator.user.ClientCertificates}. The only state is a cache of verified
- * certificates.
+ * <p>Start at {@link dev.keelson.orchestrator.user.ClientCertificates}. The only state is a thread-safe cache of
+ * verified certificates.
  *
  * <p>Must not know: HTTP, tokens, permissions.
  */

@@ -11,7 +11,7 @@ final class CronField {
     return field.startsWith("*") || field.startsWith("?");
   }
 
-  /** The numbers, as bits; names stand for the numbers from the least on. */
+  /** Returns the selected numbers as a bit set. The names stand for the numbers from {@code min} upward. */
   static long bits(String field, int min, int max, List<String> names) {
     var bits = 0L;
     for (var part : field.split(",", -1)) {

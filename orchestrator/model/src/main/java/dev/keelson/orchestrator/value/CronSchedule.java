@@ -7,7 +7,7 @@ import java.util.Map;
  * The schedule of a cron job: five fields, each a set of numbers, or a name such as {@code @hourly}. Syntax and
  * messages are those of robfig/cron, which Kubernetes uses.
  *
- * @param eitherDay days of the month and of the week are both restricted: then either will do
+ * @param eitherDay whether day of month and day of week are both restricted, in which case either may match
  */
 public record CronSchedule(long minutes, long hours, long days, long months, long weekdays, boolean eitherDay) {
   private static final int CHARACTERS_MAX = 1_000;
@@ -18,7 +18,7 @@ public record CronSchedule(long minutes, long hours, long days, long months, lon
       List.of("jan", "feb", "mar", "apr", "may", "jun", "jul", "aug", "sep", "oct", "nov", "dec");
   private static final List<String> WEEKDAYS = List.of("sun", "mon", "tue", "wed", "thu", "fri", "sat");
 
-  /** Throws {@link InvalidValue} in the library's words. */
+  /** Throws {@link InvalidValue} with robfig/cron's message. */
   public static CronSchedule parse(String text) {
     if (text.isEmpty()) {
       throw new InvalidValue("empty spec string");
@@ -41,7 +41,7 @@ public record CronSchedule(long minutes, long hours, long days, long months, lon
         !CronField.isAny(fields.get(2)) && !CronField.isAny(fields.get(4)));
   }
 
-  /** {@code TZ=...} in front is the business of validation. */
+  /** Skips a leading time zone, which validation checks separately. */
   private static String withoutZone(String text) {
     if (!text.startsWith("TZ=") && !text.startsWith("CRON_TZ=")) {
       return text;

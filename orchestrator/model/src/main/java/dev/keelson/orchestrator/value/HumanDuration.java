@@ -10,7 +10,6 @@ public final class HumanDuration {
 
   private HumanDuration() {}
 
-  /** The time that has passed since the first until the second. */
   public static String between(Instant past, Instant now) {
     return of(Duration.between(past, now));
   }

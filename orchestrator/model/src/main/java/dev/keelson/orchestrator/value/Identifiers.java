@@ -18,7 +18,7 @@ public final class Identifiers {
 
   private Identifiers() {}
 
-  /** An IANA service name, in lower case. */
+  /** Checks a port name: an IANA service name, in lower case. */
   public static List<String> portName(String name) {
     var problems = new ArrayList<String>();
     if (name.length() > PORT_NAME_CHARACTERS_MAX) {
@@ -39,14 +39,14 @@ public final class Identifiers {
     return problems;
   }
 
-  /** Of an environment variable, as servers of 1.34 and later allow: printable ASCII without '='. */
+  /** Checks an environment variable's name by the rule of 1.34: printable ASCII without '='. */
   public static List<String> environmentName(String name) {
     return all(name, letter -> letter >= ' ' && letter <= '~' && letter != '=')
         ? List.of()
         : List.of("a valid environment variable name must consist only of printable ASCII characters other than '='");
   }
 
-  /** A key of a config map or secret: it may become a file's name. */
+  /** Checks a key of a ConfigMap or Secret, which may become a file name. */
   public static List<String> configKey(String key) {
     var problems = new ArrayList<String>();
     if (key.length() > Names.SUBDOMAIN_CHARACTERS_MAX) {
@@ -67,13 +67,12 @@ public final class Identifiers {
     return all(name, letter -> Syntax.alphanumeric((char) letter) || letter == '-') ? List.of() : List.of(NOT_A_HEADER);
   }
 
-  /** {@code 25%}. */
   public static List<String> percentage(String text) {
     var digits = text.endsWith("%") ? text.substring(0, text.length() - 1) : "";
     return all(digits, letter -> Syntax.digit((char) letter)) ? List.of() : List.of(NOT_A_PERCENTAGE);
   }
 
-  /** Also: there is at least one. */
+  /** Whether the text is not empty and all its characters match. */
   private static boolean all(String text, IntPredicate right) {
     return !text.isEmpty() && text.chars().allMatch(right);
   }

@@ -6,7 +6,6 @@ import java.math.RoundingMode;
 
 /** A number, or a text such as a percentage or the name of a port. */
 public sealed interface IntOrString {
-  /** The number. */
   record Int(int value) implements IntOrString {
     @Override
     public String toString() {
@@ -14,7 +13,6 @@ public sealed interface IntOrString {
     }
   }
 
-  /** The text. */
   record Text(String value) implements IntOrString {
     @Override
     public String toString() {
@@ -38,7 +36,7 @@ public sealed interface IntOrString {
     return this instanceof Text(var text) && text.endsWith("%");
   }
 
-  /** 0 for a text that is no number. */
+  /** Returns 0 for a string that is not a number. */
   default int intValue() {
     return this instanceof Int(var number) ? number : TextNode.valueOf(toString()).asInt();
   }

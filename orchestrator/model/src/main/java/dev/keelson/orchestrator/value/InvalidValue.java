@@ -8,7 +8,7 @@ public final class InvalidValue extends RuntimeException {
     super(message, null, false, false);
   }
 
-  /** Never null, other than a Throwable's. */
+  /** Returns the message, which is never null. */
   public String text() {
     return String.valueOf(getMessage());
   }

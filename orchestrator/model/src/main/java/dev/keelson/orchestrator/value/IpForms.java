@@ -18,13 +18,13 @@ public final class IpForms {
     return address.indexOf(':') < 0 ? address : IpSyntax.parse(address).map(IpSyntax::text).orElse(address);
   }
 
-  /** Turns {@code 192.000.2.1} into {@code 192.0.2.1}. Empty for a text that is no such IPv4 address. */
+  /** Turns {@code 192.000.2.1} into {@code 192.0.2.1}. Returns empty for any other kind of text. */
   public static Optional<String> withoutLeadingZeros(String address) {
     var plain = LEADING_ZEROS.matcher(address).replaceAll("");
     return Optional.of(plain).filter(_ -> !plain.equals(address) && IpSyntax.parse(plain).isPresent());
   }
 
-  /** Such as {@code ::ffff:10.0.0.1}. */
+  /** Whether it is an IPv4-mapped address, such as {@code ::ffff:10.0.0.1}. */
   public static boolean isMapped(String address) {
     return address.indexOf(':') >= 0 && !IpSyntax.isV6(address);
   }
@@ -33,7 +33,7 @@ public final class IpForms {
     return isMapped(address) ? List.of("must not be an IPv4-mapped IPv6 address") : List.of();
   }
 
-  /** For fields that also demand the canonical form. */
+  /** Reports an ambiguous or non-canonical spelling. */
   public static List<String> nonCanonicalAddress(String address) {
     return isMapped(address) ? ambiguousAddress(address) : differs(address, canonical(address));
   }
@@ -48,18 +48,18 @@ public final class IpForms {
     return hasHostBits(cidr) ? List.of("must not have bits set beyond the prefix length") : List.of();
   }
 
-  /** For fields that also demand the canonical form. */
+  /** Reports an ambiguous or non-canonical spelling. */
   public static List<String> nonCanonicalNetwork(String cidr) {
     var problems = ambiguousNetwork(cidr);
     return problems.isEmpty() ? differs(cidr, IpNetwork.parse(cidr).orElseThrow().toString()) : problems;
   }
 
-  /** Such as {@code 10.0.0.0/08}. */
+  /** Whether the prefix length has a leading zero, as in {@code 10.0.0.0/08}. */
   public static boolean hasPaddedLength(String cidr) {
     return cidr.contains("/0") && !cidr.endsWith("/0");
   }
 
-  /** Such as {@code 10.0.0.1/8}. */
+  /** Whether bits beyond the prefix are set, as in {@code 10.0.0.1/8}. */
   public static boolean hasHostBits(String cidr) {
     return !IpNetwork.parse(cidr).orElseThrow().base().equals(IpNumber.of(addressOf(cidr)));
   }

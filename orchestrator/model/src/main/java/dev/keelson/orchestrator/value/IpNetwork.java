@@ -7,10 +7,10 @@ import java.util.Optional;
  * A range of IP addresses.
  *
  * @param base its first address
- * @param length of the prefix, in bits
+ * @param length the prefix length
  */
 public record IpNetwork(IpNumber base, int length) {
-  /** Empty if the text is no CIDR. Bits beyond the prefix are ignored. */
+  /** Returns empty if the text is not a CIDR. Bits beyond the prefix are ignored. */
   public static Optional<IpNetwork> parse(String cidr) {
     if (!IpSyntax.network(cidr).isEmpty()) {
       return Optional.empty();

@@ -3,15 +3,15 @@ package dev.keelson.orchestrator.value;
 import java.math.BigInteger;
 
 /**
- * An IP address that can be counted on from.
+ * An IP address as a number, for address arithmetic.
  *
  * @param bits 32 or 128
  */
 public record IpNumber(int bits, BigInteger number) {
   /**
-   * Reads one.
+   * Parses an address.
    *
-   * @throws IllegalArgumentException when the text is no address
+   * @throws IllegalArgumentException when the text is not an address
    */
   public static IpNumber of(String text) {
     var bytes = IpSyntax.parse(text).orElseThrow(() -> new IllegalArgumentException("invalid IP: " + text))
@@ -23,12 +23,11 @@ public record IpNumber(int bits, BigInteger number) {
     return bits > Integer.SIZE;
   }
 
-  /** The next one, and so on. */
   public IpNumber plus(long steps) {
     return new IpNumber(bits, number.add(BigInteger.valueOf(steps)));
   }
 
-  /** The first address of the network in which this one is, when networks have so many bits in common. */
+  /** Returns the first address of this address's network with the given prefix length. */
   public IpNumber network(int length) {
     if (length < 0 || length > bits) {
       throw new IllegalArgumentException("invalid prefix length " + length);
@@ -36,7 +35,7 @@ public record IpNumber(int bits, BigInteger number) {
     return new IpNumber(bits, number.shiftRight(bits - length).shiftLeft(bits - length));
   }
 
-  /** As {@link IpSyntax#text} writes it. */
+  /** Returns the canonical form. */
   @Override
   public String toString() {
     if (!isSix()) {

@@ -9,10 +9,10 @@ import java.util.Optional;
 
 /** Parses IP addresses and networks. Host names are never resolved. */
 public final class IpSyntax {
-  /** Longer text is no address, and not worth looking at. */
+  /** The length of the longest valid address. */
   private static final int CHARACTERS_MAX = 45;
 
-  /** Of an IPv6 address. */
+  /** The number of 16-bit groups in an IPv6 address. */
   private static final int GROUPS = 8;
 
   private static final String NOT_AN_ADDRESS = "must be a valid IP address, (e.g. 10.9.8.7 or 2001:db8::ffff)";
@@ -24,7 +24,7 @@ public final class IpSyntax {
     return parse(text).isPresent() ? List.of() : List.of(NOT_AN_ADDRESS);
   }
 
-  /** {@code 10.9.8.0/24}. Bits behind the prefix mean nothing: many write {@code 10.9.8.7/24}. */
+  /** Checks a CIDR. Host bits are allowed, since many users write {@code 10.9.8.7/24}. */
   public static List<String> network(String text) {
     var slash = text.indexOf('/');
     var address = slash < 0 ? Optional.<InetAddress>empty() : parse(text.substring(0, slash));
@@ -37,7 +37,7 @@ public final class IpSyntax {
         && Integer.parseInt(bits) <= address.getAddress().length * 8;
   }
 
-  /** Is the inner network a smaller part of the outer? Both are right in themselves. */
+  /** Whether the inner network is a strict subset of the outer one. Both must be valid CIDRs. */
   public static boolean contains(String outer, String inner) {
     var slash = outer.indexOf('/');
     var bits = Integer.parseInt(outer.substring(slash + 1));
@@ -56,7 +56,7 @@ public final class IpSyntax {
     return masked;
   }
 
-  /** What is wrong with the name of an object that is called as an address. */
+  /** Checks an object's name that must be a canonical IP address. */
   static List<String> canonical(String name) {
     return parse(name)
         .map(address -> text(address).equals(name)
@@ -68,7 +68,7 @@ public final class IpSyntax {
     return parse(text).filter(Inet6Address.class::isInstance).isPresent();
   }
 
-  /** An address as Go writes it: the longest row of zeros is left out (RFC 5952). */
+  /** Formats an address as Go does: the longest run of zeros is left out (RFC 5952). */
   public static String text(InetAddress address) {
     var text = ":" + address.getHostAddress() + ":";
     for (int zeros = GROUPS; zeros > 1; zeros--) {

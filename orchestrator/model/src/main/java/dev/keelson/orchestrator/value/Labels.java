@@ -18,7 +18,7 @@ public final class Labels {
 
   private Labels() {}
 
-  /** A qualified name: keys of labels, finalizers, names of resources. {@code example.com/MyName}, {@code my.name}. */
+  /** Checks a qualified name, such as {@code example.com/MyName}: a label key, finalizer or resource name. */
   public static List<String> key(String key) {
     var slash = key.indexOf('/');
     if (slash >= 0 && key.indexOf('/', slash + 1) >= 0) {

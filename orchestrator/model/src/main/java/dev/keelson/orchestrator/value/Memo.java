@@ -5,8 +5,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Caches a pure function of short texts that recur, such as quantities and headers. Each text has one slot, which it
- * takes from any other, so memory is bounded whatever clients send. The values must be immutable. Any thread.
+ * Caches a pure function of short texts that recur, such as quantities and headers. The cache is direct-mapped, so
+ * memory is bounded whatever clients send. The values must be immutable. Thread-safe.
  */
 public final class Memo<V> {
   private static final int SLOTS = 256;

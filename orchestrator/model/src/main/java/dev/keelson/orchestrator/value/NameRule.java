@@ -9,12 +9,12 @@ public enum NameRule {
   /** DNS-1035: services. */
   OLD_LABEL,
   PATH_SEGMENT,
-  /** Roles and bindings: the same, and {@code generateName} must be one too. */
+  /** A path segment, where {@code generateName} must be a complete one too. Used by roles and bindings. */
   RBAC,
-  /** An IP address as it is usually written. */
+  /** An IP address in canonical form. */
   ADDRESS,
 
-  /** The same, with the messages of Kubernetes 1.33. */
+  /** An IP address in canonical form, with the messages of Kubernetes 1.33. */
   STRICT_ADDRESS;
 
   public List<String> problems(String name) {
@@ -29,7 +29,7 @@ public enum NameRule {
     };
   }
 
-  /** Of {@code generateName}, which gets letters behind it: it may end with a dash. */
+  /** Checks a {@code generateName}, which may end with a dash because a suffix follows. */
   public List<String> prefixProblems(String prefix) {
     return this == PATH_SEGMENT ? Names.pathSegmentPrefix(prefix) : problems(withoutLastDash(prefix));
   }

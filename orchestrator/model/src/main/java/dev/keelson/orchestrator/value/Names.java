@@ -68,7 +68,7 @@ public final class Names {
     return problems;
   }
 
-  /** As in resolvers' search lists, where services' records begin with an underscore. */
+  /** Checks a DNS search domain, whose labels may begin with an underscore, as in SRV records. */
   public static List<String> underscoredSubdomain(String name) {
     var problems = tooLong(name, SUBDOMAIN_CHARACTERS_MAX);
     if (!isSubdomain(withoutUnderscores(name))) {
@@ -77,7 +77,7 @@ public final class Names {
     return problems;
   }
 
-  /** As a name without them: one may begin a label, more may stand inside, none may end it. */
+  /** Maps the name to one without underscores that is equally valid. A label may not end with an underscore. */
   private static String withoutUnderscores(String name) {
     var plain = new StringBuilder(name.length());
     for (var i = 0; i < name.length(); i++) {
@@ -98,7 +98,7 @@ public final class Names {
     return at == 0 || name.charAt(at - 1) == '.';
   }
 
-  /** A subdomain behind {@code *.}. */
+  /** Checks for {@code *.} followed by a subdomain. */
   public static List<String> wildcardSubdomain(String name) {
     var problems = tooLong(name, SUBDOMAIN_CHARACTERS_MAX);
     if (!name.startsWith("*.") || !isSubdomain(name.substring(2))) {
@@ -107,7 +107,7 @@ public final class Names {
     return problems;
   }
 
-  /** What may stand between two slashes of a path. */
+  /** Checks a name that must be a single segment of a URL path. */
   public static List<String> pathSegment(String name) {
     return name.equals(".") || name.equals("..") ? List.of("may not be '" + name + "'") : pathSegmentPrefix(name);
   }

@@ -23,7 +23,7 @@ public enum OptionalPart {
     return Stream.of(values()).filter(part -> part.text.equals(name) || part.inK3s.equals(name)).findFirst();
   }
 
-  /** As in the flag. */
+  /** Returns the name used in the flag. */
   public String text() {
     return text;
   }

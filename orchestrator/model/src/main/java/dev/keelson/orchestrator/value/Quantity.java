@@ -23,7 +23,7 @@ public record Quantity(BigDecimal amount, Form form) implements Comparable<Quant
     EXPONENT
   }
 
-  /** Throws {@link InvalidValue} with Kubernetes' words. */
+  /** Throws {@link InvalidValue} with Kubernetes' message. */
   public static Quantity parse(String text) {
     return PARSED.of(text);
   }
@@ -46,7 +46,7 @@ public record Quantity(BigDecimal amount, Form form) implements Comparable<Quant
     return new Quantity(capped, fraction ? Form.DECIMAL : Form.BINARY);
   }
 
-  /** The canonical text of a text: what Kubernetes would send for it. Throws {@link InvalidValue}. */
+  /** Returns the form in which Kubernetes would send this quantity. Throws {@link InvalidValue}. */
   public static String canonical(String text) {
     if (QuantityText.isCanonical(text)) {
       return text;
@@ -94,13 +94,13 @@ public record Quantity(BigDecimal amount, Form form) implements Comparable<Quant
     return mantissa + QuantityText.decimalSuffix(exponent, form == Form.EXPONENT);
   }
 
-  /** By amount; how it is written does not matter. */
+  /** Compares by amount, ignoring the form. */
   @Override
   public int compareTo(Quantity other) {
     return amount.compareTo(other.amount);
   }
 
-  /** In the form of this one, unless this is zero. */
+  /** Returns the sum, in this quantity's form unless it is zero. */
   public Quantity plus(Quantity other) {
     return new Quantity(amount.add(other.amount), amount.signum() == 0 ? other.form : form);
   }
@@ -109,12 +109,12 @@ public record Quantity(BigDecimal amount, Form form) implements Comparable<Quant
     return new Quantity(amount.subtract(other.amount), amount.signum() == 0 ? other.form : form);
   }
 
-  /** Rounded away from zero to a whole number, capped at a long's ends. */
+  /** Returns the amount rounded away from zero, and clamped to the range of a long. */
   public long value() {
     return rounded(amount);
   }
 
-  /** As {@link #value}, in thousandths. */
+  /** Returns the amount in thousandths, rounded like {@link #value}. */
   public long milliValue() {
     return rounded(amount.movePointRight(3));
   }

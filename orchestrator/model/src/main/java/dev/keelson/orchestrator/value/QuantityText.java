@@ -6,10 +6,10 @@ import java.util.List;
 /**
  * Parses a quantity into its number and its suffix.
  *
- * @param exponent of ten or, for the binary form, of two
+ * @param exponent the power of ten or, for the binary form, of two
  */
 record QuantityText(BigDecimal number, int exponent, Quantity.Form form) {
-  /** The largest binary suffix is {@code Ei}: six times 1024. */
+  /** The largest binary suffix is {@code Ei}: 1024^6. */
   static final int BINARY_STEPS_MAX = 6;
   /** The largest decimal suffix is {@code E}. */
   static final int DECIMAL_EXPONENT_MAX = 18;
@@ -19,11 +19,11 @@ record QuantityText(BigDecimal number, int exponent, Quantity.Form form) {
   private static final int SMALLEST_DECIMAL_EXPONENT = -9;
   private static final String SUFFIX_LETTERS = "eEinumkKMGTP";
 
-  /** A longer number is no amount of anything; big-number arithmetic on it would cost seconds. */
+  /** No real amount is longer, and arithmetic on a huge number would take seconds. */
   private static final int TEXT_CHARS_MAX = 128;
-  /** As above: 10^1000 is beyond every machine. */
+  /** Bounds the cost of arithmetic; no real amount approaches 10^1000. */
   private static final int EXPONENT_MAX = 1000;
-  /** Digits in texts that are known to be canonical at a glance. */
+  /** The most digits that {@link #isCanonical} handles. */
   private static final int SHORT_DIGITS_MAX = 9;
 
   private static final String WRONG_FORMAT =
@@ -91,7 +91,7 @@ record QuantityText(BigDecimal number, int exponent, Quantity.Form form) {
     throw new InvalidValue(WRONG_SUFFIX);
   }
 
-  /** Whether a glance shows that the text is canonical; false where that takes arithmetic. */
+  /** Whether the text is obviously canonical. False if deciding that would need big-number arithmetic. */
   static boolean isCanonical(String text) {
     var digits = skipDigits(text, 0);
     if (digits == 0 || digits > SHORT_DIGITS_MAX || text.charAt(0) == '0') {

@@ -50,7 +50,7 @@ public final class RecordJson {
     }
   }
 
-  /** For the body of a response, which may also be an array. */
+  /** Decodes the body of a response, which may also be an array. */
   public static <T> T decode(byte[] json, Class<T> type) throws IOException {
     return JSON.readValue(json, type);
   }

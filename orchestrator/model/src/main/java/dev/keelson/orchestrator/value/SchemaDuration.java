@@ -24,7 +24,10 @@ public final class SchemaDuration {
 
   private SchemaDuration() {}
 
-  /** Empty if the text has no amount with a known unit, or one that is too large. Kubernetes ignores all other text. */
+  /**
+   * Returns empty if the text has no amount with a known unit, or one that is too large. Kubernetes ignores all other
+   * text.
+   */
   public static Optional<Duration> find(String text) {
     try {
       return GoDuration.find(text).or(() -> AMOUNT.matcher(text).results()

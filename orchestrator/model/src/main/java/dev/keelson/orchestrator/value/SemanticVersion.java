@@ -13,7 +13,7 @@ public record SemanticVersion(long major, long minor, long patch, List<String> p
   private static final Pattern NUMBER = Pattern.compile("[0-9]+");
   private static final Pattern IDENTIFIER = Pattern.compile("[0-9A-Za-z-]+");
 
-  /** Throws an IllegalArgumentException for any other text. */
+  /** Parses a version, or throws an IllegalArgumentException. */
   public static SemanticVersion parse(String text) {
     if (text.isEmpty()) {
       throw new IllegalArgumentException("Version string empty");

@@ -83,7 +83,7 @@ final class TimeText {
     return digits(MICRO_DIGITS, ".000000") * 1000;
   }
 
-  /** Go takes a fraction though the layout has none; beyond nanoseconds it is cut off. */
+  /** Reads a fraction, which Go accepts although the layout has none. Digits beyond nanoseconds are dropped. */
   private int fraction() {
     var end = at + 1;
     while (end < text.length() && text.charAt(end) >= '0' && text.charAt(end) <= '9') {
@@ -97,7 +97,7 @@ final class TimeText {
     return Integer.parseInt(digits + "0".repeat(NANO_DIGITS - digits.length()));
   }
 
-  /** In seconds, east of Greenwich. */
+  /** Reads the UTC offset, in seconds. */
   private int offset() {
     if (text.startsWith("Z", at)) {
       at++;

@@ -17,14 +17,14 @@ public final class Times {
 
   private Times() {}
 
-  /** {@code 2006-01-02T15:04:05Z}: metav1.Time. */
+  /** Formats a metav1.Time: {@code 2006-01-02T15:04:05Z}. */
   public static String seconds(Instant time) {
     var text = new StringBuilder(CANONICAL_CHARS);
     appendSeconds(text, LocalDateTime.ofEpochSecond(time.getEpochSecond(), 0, ZoneOffset.UTC));
     return text.append('Z').toString();
   }
 
-  /** {@code 2006-01-02T15:04:05.000000Z}: metav1.MicroTime. */
+  /** Formats a metav1.MicroTime: {@code 2006-01-02T15:04:05.000000Z}. */
   public static String micros(Instant time) {
     var text = new StringBuilder(CANONICAL_CHARS + 7);
     appendSeconds(text, LocalDateTime.ofEpochSecond(time.getEpochSecond(), 0, ZoneOffset.UTC));
@@ -33,27 +33,27 @@ public final class Times {
     return text.append('Z').toString();
   }
 
-  /** Any offset, with or without a fraction. Throws {@link InvalidValue} with Go's words. */
+  /** Parses a time with any offset and an optional fraction. Throws {@link InvalidValue} with Go's message. */
   public static Instant parse(String text) {
     return new TimeText(text, TimeText.SECONDS).parse();
   }
 
-  /** As {@link #parse}, but the fraction must have six digits. */
+  /** Parses a time whose fraction must have six digits. */
   public static Instant parseMicros(String text) {
     return new TimeText(text, TimeText.MICROS).parse();
   }
 
-  /** The canonical text of a text; empty for Go's zero time. Throws {@link InvalidValue}. */
+  /** Returns the canonical form of a time; empty for Go's zero time. Throws {@link InvalidValue}. */
   public static String canonical(String text) {
     var time = parse(text);
     if (time.equals(ZERO)) {
       return "";
     }
-    // The usual case: it was sent as it is kept.
+    // The usual case: the text is already canonical.
     return text.length() == CANONICAL_CHARS && text.endsWith("Z") ? text : seconds(inRange(time));
   }
 
-  /** As {@link #canonical}, with microseconds. */
+  /** Returns the canonical form of a MicroTime; empty for Go's zero time. */
   public static String canonicalMicros(String text) {
     var time = parseMicros(text);
     return time.equals(ZERO) ? "" : micros(inRange(time));
@@ -64,7 +64,7 @@ public final class Times {
     return ofEpoch(time.getEpochSecond(), time.getNano());
   }
 
-  /** From protobuf's Timestamp; the time must be of the years 0 to 9999. */
+  /** Converts a protobuf Timestamp, whose year must be from 0 to 9999. */
   public static Instant ofEpoch(long seconds, int nanos) {
     try {
       var time = Instant.ofEpochSecond(seconds, nanos);

@@ -10,8 +10,8 @@ public final class Trees {
   private Trees() {}
 
   /**
-   * Whether both mean the same JSON. Jackson holds that the int 1 is not the long 1: which of them a reader makes
-   * depends on its way, so numbers are compared by value here. The order of members does not matter.
+   * Whether both are the same JSON, ignoring the order of members. Numbers are compared by value, because Jackson's int
+   * 1 does not equal its long 1, and decoders differ in which they create.
    */
   public static boolean same(JsonNode left, JsonNode right) {
     if (isShared(left, right)) {
@@ -35,7 +35,7 @@ public final class Trees {
     return left == right;
   }
 
-  /** A new object that shares its members with {@code node}; empty if that is no object. */
+  /** A new object that shares its members with {@code node}; empty if that is not an object. */
   public static ObjectNode shallowCopy(JsonNode node) {
     var copy = JsonNodeFactory.instance.objectNode();
     for (var member : node.properties()) {
@@ -44,7 +44,7 @@ public final class Trees {
     return copy;
   }
 
-  /** The same with all members in alphabetical order, as Go writes what it holds in maps. */
+  /** Returns a copy with all members sorted by name, as Go writes maps. */
   public static JsonNode sorted(JsonNode node) {
     if (node.isObject()) {
       var object = JsonNodeFactory.instance.objectNode();
@@ -60,7 +60,7 @@ public final class Trees {
     return node;
   }
 
-  /** Whether containers are nested deeper than so many levels; a scalar has no level. */
+  /** Whether containers are nested deeper than {@code levels}; a scalar has no level. */
   public static boolean deeperThan(JsonNode node, int levels) {
     if (!node.isContainerNode()) {
       return false;
@@ -80,7 +80,7 @@ public final class Trees {
     if (left.isIntegralNumber() && right.isIntegralNumber() && left.canConvertToLong()) {
       return right.canConvertToLong() && left.longValue() == right.longValue();
     }
-    // The largest longs round to 2^63, which is no long.
+    // The largest longs round to 2^63, which does not fit a long.
     if ((left.isLong() || right.isLong()) && Math.abs(left.doubleValue()) >= 0x1p63) {
       return false;
     }

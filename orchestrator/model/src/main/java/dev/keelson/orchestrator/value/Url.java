@@ -12,8 +12,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * An absolute URL or an absolute path, as Go's net/url reads it. Java's URI refuses much that Go takes, such as blanks
- * in a path, and finds no host in {@code https://a_b/}.
+ * An absolute URL or an absolute path, as Go's net/url reads it. Java's URI refuses much that Go accepts, such as
+ * blanks in a path, and finds no host in {@code https://a_b/}.
  *
  * @param host with its port; decoded
  * @param rawPath as it was written
@@ -28,7 +28,7 @@ public record Url(String scheme, String host, String rawPath, String rawQuery) {
   private static final Pattern ESCAPED_PATH = Pattern.compile("[\\w.:~!$&'()*+,;=%@/\\[\\]-]*+");
   private static final Pattern PLAIN_IN_PATH = Pattern.compile("[\\w.:~$&+,;=@/-]");
 
-  /** What is wrong with the text as the target of a request, which has no fragment (ParseRequestURI). */
+  /** Checks the text as a request target, which has no fragment, like Go's ParseRequestURI. */
   public static List<String> problems(String text) {
     try {
       var _ = read(text, true);
@@ -38,7 +38,7 @@ public record Url(String scheme, String host, String rawPath, String rawQuery) {
     }
   }
 
-  /** Throws {@link InvalidValue} with Go's words. A fragment is left out. */
+  /** Parses a URL without its fragment. Throws {@link InvalidValue} with Go's message. */
   public static Url parse(String text) {
     var problems = problems(text);
     if (!problems.isEmpty()) {
@@ -98,13 +98,13 @@ public record Url(String scheme, String host, String rawPath, String rawQuery) {
     }
   }
 
-  /** Without the port, and without the brackets of an IPv6 address. */
+  /** Returns the host without the port, and without the brackets of an IPv6 address. */
   public String hostname() {
     var name = host.replaceFirst(":\\d*+$", "");
     return name.startsWith("[") && name.endsWith("]") ? name.substring(1, name.length() - 1) : name;
   }
 
-  /** Empty if there is none. */
+  /** Returns the port; empty if there is none. */
   public String port() {
     var last = host.substring(host.lastIndexOf(':') + 1);
     return host.contains(":") && last.matches("\\d*+") ? last : "";

@@ -1,9 +1,9 @@
 /**
- * Values with their own syntax: names, labels, quantities, times. Reads, writes, checks and compares them.
- * Also the exponential backoff of retries, and the JSON of records that programs exchange.
+ * Values with their own syntax: names, labels, quantities, times. Reads, writes, checks and compares them. Also the
+ * JSON of records that programs exchange.
  *
- * <p>Enter at the value that you need. No state. Parsing throws {@link dev.keelson.orchestrator.value.InvalidValue};
- * checks return Kubernetes' messages.
+ * <p>The classes are independent of each other, and thread-safe. Parsing throws
+ * {@link dev.keelson.orchestrator.value.InvalidValue}; checks return Kubernetes' messages.
  *
  * <p>Must not know: objects, kinds, HTTP.
  */

@@ -35,7 +35,7 @@ public sealed class ListView<T> extends AbstractList<T> implements RandomAccess 
     return json;
   }
 
-  /** The same items as they are written, for lists of enumerations and quantities. */
+  /** Returns the items as they are written, for lists of enumerations and quantities. */
   public final ListView<String> texts() {
     return new ListView<>(json, ValueType.STRING);
   }

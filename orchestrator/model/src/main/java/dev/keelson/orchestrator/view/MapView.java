@@ -38,7 +38,7 @@ public final class MapView<V> extends AbstractMap<String, V> {
     return json;
   }
 
-  /** The same values as they are written, for maps of quantities and bytes. */
+  /** Returns the values as they are written, for maps of quantities and bytes. */
   public MapView<String> texts() {
     return new MapView<>(json, ValueType.STRING);
   }

@@ -21,7 +21,7 @@ public final class ValueType<T> {
   public static final ValueType<String> STRING = new ValueType<>(node -> node.asText(""), TextNode::valueOf);
   public static final ValueType<Boolean> BOOLEAN = new ValueType<>(JsonNode::asBoolean, BooleanNode::valueOf);
   public static final ValueType<Integer> INT = new ValueType<>(JsonNode::asInt, IntNode::valueOf);
-  /** The smallest node that fits, as the codecs choose it: Jackson's int 1 does not equal its long 1. */
+  /** Writes the smallest node that fits, as the codecs do: Jackson's int 1 does not equal its long 1. */
   public static final ValueType<Long> LONG = new ValueType<>(JsonNode::asLong,
       value -> value == value.intValue() ? IntNode.valueOf(value.intValue()) : LongNode.valueOf(value));
   public static final ValueType<Double> DOUBLE = new ValueType<>(JsonNode::asDouble, DoubleNode::valueOf);

@@ -50,7 +50,7 @@ public abstract class View {
     return json.isObject();
   }
 
-  /** Absent, or without fields. */
+  /** Whether the struct is absent or has no fields. */
   public final boolean isEmpty() {
     return json.isEmpty();
   }
@@ -60,7 +60,7 @@ public abstract class View {
     return Trees.same(json, other.json);
   }
 
-  /** Whether both show one instance of a tree. Views themselves have no identity. */
+  /** Whether both wrap the same tree instance. Views themselves have no identity. */
   public final boolean isSharedWith(View other) {
     return Trees.isShared(json, other.json);
   }

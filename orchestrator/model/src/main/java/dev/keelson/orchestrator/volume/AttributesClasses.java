@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 public final class AttributesClasses {
   private AttributesClasses() {}
 
-  /** That of the spec; empty for none. */
+  /** Returns the class in the spec; empty for none. */
   public static String wanted(PersistentVolume volume) {
     return volume.spec().volumeAttributesClassName().orElse("");
   }
@@ -22,7 +22,7 @@ public final class AttributesClasses {
     return wanted(volume).isEmpty() ? List.of() : List.of(wanted(volume));
   }
 
-  /** That of the spec, the one that the claim's volume has now, and the one that it is changing to. */
+  /** Returns the class in the spec, the volume's current class, and the target of a running modification. */
   public static List<String> referenced(PersistentVolumeClaim claim) {
     return Stream.of(wanted(claim), claim.status().currentVolumeAttributesClassName().orElse(""),
             claim.status().modifyVolumeStatus().targetVolumeAttributesClassName())

@@ -50,7 +50,7 @@ public final class AzureVolumes {
     return spec.hasAzureDisk() || spec.hasAzureFile();
   }
 
-  /** The one of {@link #PLUGINS} that a PersistentVolume's spec has the type of. */
+  /** Returns the entry of {@link #PLUGINS} for the spec's volume type, if it has one. */
   public static Optional<String> plugin(PersistentVolumeSpec spec) {
     return isAzure(spec) ? Optional.of(spec.hasAzureDisk() ? DISK_PLUGIN : FILE_PLUGIN) : Optional.empty();
   }

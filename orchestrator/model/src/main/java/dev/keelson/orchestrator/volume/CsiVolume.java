@@ -14,7 +14,7 @@ import java.util.function.Function;
  * A persistent volume that a CSI driver serves. A pod's own {@code csi} volume is not one: it has no handle, and is
  * never attached.
  *
- * @param name of the PersistentVolume; for an inline volume, its handle
+ * @param name the PersistentVolume's name; for an inline volume, its handle
  * @param volumeSpec a PersistentVolume's spec that has {@code csi}; shared, so it must not be changed
  */
 public record CsiVolume(String name, PersistentVolumeSpec volumeSpec, Origin origin) {
@@ -52,7 +52,7 @@ public record CsiVolume(String name, PersistentVolumeSpec volumeSpec, Origin ori
     return AzureVolumes.inline(podVolume, podNamespace).map(CsiVolume::ofInlineSpec);
   }
 
-  /** As {@link #of}, but empty if it cannot be translated: the agent reports that, when it fails to mount it. */
+  /** Reads a PersistentVolume; empty if it cannot be translated, which the agent reports when the mount fails. */
   public static Optional<CsiVolume> ofValid(PersistentVolume persistentVolume) {
     try {
       return of(persistentVolume);
@@ -61,7 +61,7 @@ public record CsiVolume(String name, PersistentVolumeSpec volumeSpec, Origin ori
     }
   }
 
-  /** As {@link #inline}, but empty if it cannot be translated. */
+  /** Reads a pod's volume like {@link #inline}, but returns empty if it cannot be translated. */
   public static Optional<CsiVolume> inlineValid(Volume podVolume, String podNamespace) {
     try {
       return inline(podVolume, podNamespace);
@@ -112,7 +112,7 @@ public record CsiVolume(String name, PersistentVolumeSpec volumeSpec, Origin ori
     return "csi-" + sha256(handle + driver + node);
   }
 
-  /** In hexadecimal, as Kubernetes puts it into the names and paths of volumes. */
+  /** Returns the hexadecimal digest that Kubernetes puts into the names and paths of volumes. */
   public static String sha256(String text) {
     return Sha256.hex(text);
   }

@@ -46,7 +46,7 @@ public final class PersistentVolumes {
     return !volume.spec().hasClaimRef();
   }
 
-  /** Whether it belongs to this claim: by name, and also by uid once the claim was seen. */
+  /** Whether it belongs to this claim: by name, and also by UID if the claimRef has one. */
   public static boolean isFor(PersistentVolume volume, PersistentVolumeClaim claim) {
     var reference = volume.spec().claimRef();
     return reference.name().equals(claim.name()) && reference.namespace().equals(claim.namespace())

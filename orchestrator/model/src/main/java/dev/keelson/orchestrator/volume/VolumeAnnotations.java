@@ -19,7 +19,7 @@ public final class VolumeAnnotations {
   /** On a claim: which provisioner shall create its volume. */
   public static final String PROVISIONER = "volume.kubernetes.io/storage-provisioner";
 
-  /** The same for provisioners of before 1.23. */
+  /** The name of {@link #PROVISIONER} before 1.23. */
   public static final String OLD_PROVISIONER = "volume.beta.kubernetes.io/storage-provisioner";
 
   /** On a claim whose volume waits for its pod: the pod's node. */

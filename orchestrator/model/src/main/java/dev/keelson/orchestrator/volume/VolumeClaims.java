@@ -8,7 +8,7 @@ import dev.keelson.orchestrator.value.Quantity;
 import java.util.List;
 import java.util.Optional;
 
-/** What a PersistentVolumeClaim requests, and how far its binding is. */
+/** What a PersistentVolumeClaim requests, and the state of its binding. */
 public final class VolumeClaims {
   private VolumeClaims() {}
 
@@ -26,7 +26,7 @@ public final class VolumeClaims {
         .map(name -> new ObjectKey(pod.namespace(), name)).toList();
   }
 
-  /** Empty for volumes without a class. */
+  /** Returns the name of the claim's class; empty if it has none. */
   public static String storageClass(PersistentVolumeClaim claim) {
     var old = claim.annotation(VolumeAnnotations.OLD_CLASS);
     return old.isEmpty() ? claim.spec().storageClassName().orElse("") : old;
@@ -38,7 +38,7 @@ public final class VolumeClaims {
         && !claim.metadata().annotations().containsKey(VolumeAnnotations.OLD_CLASS);
   }
 
-  /** Both sides know of each other. */
+  /** Whether both sides of the binding have been written. */
   public static boolean isBound(PersistentVolumeClaim claim) {
     return !claim.annotation(VolumeAnnotations.BIND_COMPLETED).isEmpty();
   }

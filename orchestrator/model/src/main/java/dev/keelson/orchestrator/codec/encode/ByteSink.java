@@ -3,7 +3,7 @@ package dev.keelson.orchestrator.codec.encode;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
-/** A growing byte array for writing. Owned by one call. */
+/** A growing byte array for writing. One encoding call uses an instance. */
 final class ByteSink {
   private static final int VARINT_BYTES_MAX = 10;
   private static final boolean[] PLAIN = new boolean[0x80];
@@ -38,7 +38,7 @@ final class ByteSink {
     length += count;
   }
 
-  /** A number as protobuf writes it: seven bits a byte, the lowest first. */
+  /** Writes a protobuf varint. */
   void varint(long value) {
     reserve(VARINT_BYTES_MAX);
     var rest = value;
@@ -50,7 +50,7 @@ final class ByteSink {
   }
 
   /**
-   * Makes a field of a protobuf message of what was written from a place on: its tag and its length go before it.
+   * Turns the bytes from {@code start} on into a protobuf field, by inserting its tag and length before them.
    *
    * @param tag number and wire type
    */
@@ -59,13 +59,13 @@ final class ByteSink {
     varint(tag);
     varint(end - start);
     var head = length - end;
-    repeat(end, length); // where the content does not come
+    repeat(end, length); // saves the head where the moved content does not overwrite it
     System.arraycopy(bytes, start, bytes, start + head, end - start);
     System.arraycopy(bytes, end + head, bytes, start, head);
     length = end + head;
   }
 
-  /** A text in UTF-8, and before it its length in bytes. */
+  /** Writes a string as UTF-8, prefixed with its length in bytes. */
   void prefixed(char[] letters, int from, int count) {
     var start = length;
     varint(count);
@@ -82,20 +82,19 @@ final class ByteSink {
     }
   }
 
-  /** Writes once more what was written between these places. */
+  /** Appends a copy of a range of the written bytes. */
   void repeat(int start, int end) {
     reserve(end - start);
     System.arraycopy(bytes, start, bytes, length, end - start);
     length += end - start;
   }
 
-  /** Takes out what was written between these places. */
+  /** Removes a range of the written bytes. */
   void cut(int start, int end) {
     System.arraycopy(bytes, end, bytes, start, length - end);
     length -= end - start;
   }
 
-  /** Text of ASCII characters only. */
   void ascii(String text) {
     reserve(text.length());
     for (var i = 0; i < text.length(); i++) {
@@ -103,7 +102,7 @@ final class ByteSink {
     }
   }
 
-  /** The text's beginning, as long as JSON writes it letter for letter in ASCII; returns how much that is. */
+  /** Writes the longest ASCII prefix that needs no JSON escapes, and returns its length. */
   int plain(String text) {
     reserve(text.length());
     var into = bytes;
@@ -124,7 +123,7 @@ final class ByteSink {
     return length;
   }
 
-  /** Forgets what was written after the length was this. */
+  /** Truncates the output to an earlier length. */
   void rewind(int earlier) {
     length = earlier;
   }

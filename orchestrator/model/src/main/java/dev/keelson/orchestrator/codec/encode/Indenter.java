@@ -1,6 +1,6 @@
 package dev.keelson.orchestrator.codec.encode;
 
-/** Indents compact JSON as Go's json.Indent does with two spaces. Owned by one call. */
+/** Indents compact JSON as Go's json.Indent does with two spaces. One encoding call uses an instance. */
 final class Indenter {
   private final byte[] compact;
   private final ByteSink out;
@@ -28,7 +28,7 @@ final class Indenter {
     return out.toBytes();
   }
 
-  /** Returns where the text ends. */
+  /** Copies a string, and returns the index of its closing quote. */
   private int text(int start) {
     var at = start;
     do {

@@ -9,35 +9,30 @@ import java.util.Arrays;
 public final class JsonText {
   private JsonText() {}
 
-  /** Without white space, members in the order in which they stand. */
+  /** Encodes without white space, keeping the order of members. */
   public static byte[] compact(JsonNode value) {
     return compact(value, AnyShape.ANY);
   }
 
-  /**
-   * Without white space.
-   *
-   * @param shape members of structs come in its order, those of maps sorted, wherever they stand in the tree
-   */
+  /** Encodes without white space, with struct fields in the shape's order and map keys sorted. */
   public static byte[] compact(JsonNode value, Shape shape) {
     var writer = new JsonWriter();
     writer.write(value, shape);
     return writer.bytes();
   }
 
-  /** Compact JSON as a response has it: Go's encoder ends it with a newline, which readers of lines wait for. */
+  /** Appends a newline, as Go's encoder does. Clients that read lines wait for it. */
   public static byte[] line(byte[] compact) {
     var line = Arrays.copyOf(compact, compact.length + 1);
     line[compact.length] = '\n';
     return line;
   }
 
-  /** With two spaces a level, for people. */
+  /** Encodes with an indent of two spaces. */
   public static byte[] pretty(JsonNode value) {
     return indented(compact(value));
   }
 
-  /** Compact JSON with white space. */
   public static byte[] indented(byte[] compact) {
     return new Indenter(compact).indented();
   }

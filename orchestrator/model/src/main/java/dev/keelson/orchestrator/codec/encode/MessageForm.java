@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 final class MessageForm {
   private static final byte[] NOTHING = {};
 
-  /** Of built-in types, which are as many as there are. */
+  /** The cache of forms. It is bounded, because only built-in types have protobuf. */
   private static final Map<StructShape, MessageForm> KNOWN = new ConcurrentHashMap<>();
 
   /** A piece of a message. */
@@ -25,15 +25,15 @@ final class MessageForm {
   /**
    * A field.
    *
-   * @param position of the field among the struct's
-   * @param absent what stands for it when it is not set
+   * @param position the field's index in the struct
+   * @param absent the bytes to write if it is not set
    */
   record Slot(int position, Absent absent) implements Part {}
 
   /** An embedded struct, whose fields are the outer one's in JSON. */
   record Inner(int number, List<Part> parts) implements Part {}
 
-  /** Bytes that are only read. */
+  /** The encoding of an unset field. The bytes must not be modified. */
   static final class Absent {
     private final byte[] bytes;
 
@@ -59,7 +59,7 @@ final class MessageForm {
   static MessageForm of(StructShape shape) {
     var known = KNOWN.get(shape);
     if (known == null) {
-      known = new MessageForm(shape); // which asks for others meanwhile
+      known = new MessageForm(shape); // recurses, so computeIfAbsent cannot be used
       KNOWN.put(shape, known);
     }
     return known;
@@ -69,7 +69,7 @@ final class MessageForm {
     return shape;
   }
 
-  /** In the order in which they are written. */
+  /** Returns the parts in wire order. */
   List<Part> parts() {
     return parts;
   }
@@ -79,7 +79,7 @@ final class MessageForm {
     return fields.length;
   }
 
-  /** The field of that name; null if the message has none. */
+  /** Returns the field at that position; null if the message has none. */
   Member.@Nullable Plain field(int position) {
     return position < 0 ? null : fields[position];
   }

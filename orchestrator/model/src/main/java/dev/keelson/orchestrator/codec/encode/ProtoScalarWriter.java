@@ -20,7 +20,7 @@ final class ProtoScalarWriter {
     this.out = out;
   }
 
-  /** The current token, which is not null. */
+  /** Writes the current token, which must not be null. */
   void write(ScalarShape shape, int number) throws IOException {
     switch (shape) {
       case STRING, DURATION -> text(number);
@@ -43,7 +43,7 @@ final class ProtoScalarWriter {
     }
   }
 
-  /** The current token, be it the name of a member. */
+  /** Writes the current token as a string. It may be a member's name. */
   void text(int number) throws IOException {
     out.varint(ProtoWriter.tag(number));
     out.prefixed(tokens.getTextCharacters(), tokens.getTextOffset(), tokens.getTextLength());

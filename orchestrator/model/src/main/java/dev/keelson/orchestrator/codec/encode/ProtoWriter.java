@@ -22,14 +22,14 @@ import java.util.List;
 
 /**
  * Converts the JSON of an object to a protobuf message, without building a tree. The JSON must be in the codec's form:
- * canonical, matching the schema, without white space. Owned by one call.
+ * canonical, matching the schema, without white space. One encoding call uses an instance.
  *
  * <p>JSON has its fields in Go's order, and a message in the order of their numbers. So fields are first written as
  * they come, and then copied in order, with the defaults for missing ones.
  */
 final class ProtoWriter {
   private static final JsonFactory JSON = new JsonFactoryBuilder()
-      .disable(JsonFactory.Feature.INTERN_FIELD_NAMES) // names of data keys are as many as there are objects
+      .disable(JsonFactory.Feature.INTERN_FIELD_NAMES) // the set of data keys is unbounded
       .build();
 
   private final byte[] json;
@@ -44,7 +44,7 @@ final class ProtoWriter {
     this.scalars = new ProtoScalarWriter(tokens, out);
   }
 
-  /** The message as a field of another one. */
+  /** Encodes the message as a field of another message. */
   static byte[] field(int number, byte[] json, StructShape shape) {
     try (var tokens = JSON.createParser(json)) {
       var out = new ByteSink(json.length);
@@ -56,7 +56,7 @@ final class ProtoWriter {
     }
   }
 
-  /** Of a field whose value has a length. */
+  /** Returns the tag of a length-delimited field. */
   static int tag(int number) {
     return number << 3 | ProtoCursor.LENGTH;
   }
@@ -83,7 +83,9 @@ final class ProtoWriter {
     out.cut(start, end);
   }
 
-  /** @param places where the value of each field begins and ends; the same where there is none */
+  /**
+   * @param places where the value of each field begins and ends; equal if it is absent
+   */
   private void assemble(List<Part> parts, int[] places) {
     for (var part : parts) {
       switch (part) {
@@ -121,7 +123,7 @@ final class ProtoWriter {
     }
   }
 
-  /** A message for each: the key is 1, the value 2. */
+  /** Writes a map entry: a message with the key as field 1 and the value as field 2. */
   private void entry(Shape values, Member.Plain member, StructShape outer) throws IOException {
     var start = out.length();
     scalars.text(1);
@@ -151,7 +153,7 @@ final class ProtoWriter {
     out.enclose(start, tag(number));
   }
 
-  /** A list where protobuf allows none: a message that repeats 1. */
+  /** Writes a list of strings wrapped in a message, as its repeated field 1. */
   private void texts(int number) throws IOException {
     var start = out.length();
     while (tokens.nextToken() != JsonToken.END_ARRAY) {
@@ -160,7 +162,7 @@ final class ProtoWriter {
     out.enclose(start, tag(number));
   }
 
-  /** Any JSON: a message that has it as it is. */
+  /** Writes arbitrary JSON unchanged, wrapped in a message. */
   private void raw(int number) throws IOException {
     var from = (int) tokens.currentTokenLocation().getByteOffset();
     tokens.skipChildren();
@@ -172,7 +174,7 @@ final class ProtoWriter {
     out.enclose(start, tag(number));
   }
 
-  /** A schema; or several schemas, names, a boolean. */
+  /** Writes a union: a schema, a list of schemas or names, or a boolean. */
   private void union(String goType, int number, StructShape schema) throws IOException {
     var start = out.length();
     if (Unions.holdsBoolean(goType)) {

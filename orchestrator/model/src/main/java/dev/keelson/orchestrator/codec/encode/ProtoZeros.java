@@ -26,7 +26,7 @@ final class ProtoZeros {
     };
   }
 
-  /** As an item of a list, or as a value in a map: with its tag. */
+  /** Returns the zero value of a list item or map value, with its tag. */
   static byte[] of(Shape shape, int number) {
     var out = new ByteSink(BYTES_AT_FIRST);
     switch (shape) {

@@ -9,33 +9,29 @@ import java.nio.charset.StandardCharsets;
  * with the kind and the object's message.
  */
 public final class Protobuf {
-  /** The field of an envelope that has the object, and also the one of lists that has the items. */
+  /** The field number of an envelope's object, and also of a list's items. */
   public static final int MESSAGE = 2;
 
   private static final int HEAD_BYTES = 64;
   private static final byte[] MAGIC = {'k', '8', 's', 0};
 
-  /** Behind the message: neither an encoding nor a type of its own. */
+  /** The envelope's empty contentEncoding and contentType, which follow the message. */
   private static final byte[] TAIL = {0x1a, 0, 0x22, 0};
 
   private Protobuf() {}
 
   /**
-   * The message of an object without its kind, as a field of an envelope or of a list.
+   * Encodes an object without its kind, as a field of an envelope or of a list.
    *
    * @param number {@link #MESSAGE}, or that of the field
    * @param json canonical and without white space, as {@link JsonText#compact} writes what {@link Codec} has read
-   * @param shape of a built-in type
+   * @param shape the shape of a built-in type
    */
   public static byte[] field(int number, byte[] json, StructShape shape) {
     return ProtoWriter.field(number, json, shape);
   }
 
-  /**
-   * An object with magic and envelope.
-   *
-   * @param message as the field {@link #MESSAGE}
-   */
+  /** Adds the magic bytes and the envelope to a message that is encoded as field {@link #MESSAGE}. */
   public static byte[] enveloped(String apiVersion, String kind, byte[] message) {
     var out = new ByteSink(HEAD_BYTES + apiVersion.length() + kind.length() + message.length);
     head(apiVersion, kind, out);
@@ -44,7 +40,7 @@ public final class Protobuf {
     return out.toBytes();
   }
 
-  /** What comes before a message that is written piece by piece. */
+  /** Returns the bytes that precede a streamed message. */
   public static byte[] head(String apiVersion, String kind, long messageBytes) {
     var out = new ByteSink(HEAD_BYTES);
     head(apiVersion, kind, out);
@@ -52,7 +48,7 @@ public final class Protobuf {
     return out.toBytes();
   }
 
-  /** What comes behind it. */
+  /** Returns the bytes that follow a streamed message. */
   public static byte[] tail() {
     return TAIL.clone();
   }
@@ -65,7 +61,7 @@ public final class Protobuf {
     out.enclose(start, ProtoWriter.tag(1));
   }
 
-  /** A field that has a length, up to its value. */
+  /** Returns the tag and length of a length-delimited field. */
   public static byte[] fieldHead(int number, long valueBytes) {
     var out = new ByteSink(HEAD_BYTES);
     out.varint(ProtoWriter.tag(number));

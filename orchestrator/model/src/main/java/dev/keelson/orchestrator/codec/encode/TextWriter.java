@@ -32,7 +32,7 @@ final class TextWriter {
     return letter >= ' ' && letter != '"' && letter != '\\' && letter != '<' && letter != '>' && letter != '&';
   }
 
-  /** Returns how many more chars were taken than one. */
+  /** Writes a non-ASCII character. Returns the number of extra chars consumed: 1 for a surrogate pair. */
   private int beyondAscii(String text, int at) {
     var letter = text.charAt(at);
     if (letter == '\u2028' || letter == '\u2029') {

@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 
 /** Writes trees as YAML. */
 public final class YamlText {
-  /** Times, and numbers to the base of 60, which readers of YAML 1.1 do not take for text either. */
+  /** Timestamps and base-60 numbers, which YAML 1.1 parsers read as strings only if quoted. */
   private static final Pattern NOT_TEXT =
       Pattern.compile("\\d{4}-\\d\\d?-\\d\\d?([Tt ].*)?|[-+]?\\d[\\d_]*(:[0-5]?\\d)+(\\.[\\d_]*)?");
 
@@ -39,7 +39,7 @@ public final class YamlText {
     return write(YAML, document);
   }
 
-  /** With sorted keys, as Kubernetes responds. */
+  /** Encodes with sorted keys, as in Kubernetes' responses. */
   public static byte[] sorted(JsonNode document) {
     return write(YAML.with(JsonNodeFeature.WRITE_PROPERTIES_SORTED), document);
   }

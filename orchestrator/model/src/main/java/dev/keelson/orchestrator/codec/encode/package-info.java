@@ -1,8 +1,8 @@
 /**
  * Writes objects as JSON and as protobuf.
  *
- * <p>Enter at {@link dev.keelson.orchestrator.codec.encode.JsonText} and {@link
- * dev.keelson.orchestrator.codec.encode.Protobuf}. No state.
+ * <p>Start at {@link dev.keelson.orchestrator.codec.encode.JsonText} and
+ * {@link dev.keelson.orchestrator.codec.encode.Protobuf}. It is stateless, and runs on the caller's thread.
  *
  * <p>Must not know: HTTP, what a kind means.
  */

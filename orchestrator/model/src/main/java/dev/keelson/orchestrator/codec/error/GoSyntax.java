@@ -15,7 +15,7 @@ public final class GoSyntax {
   private final int levelsMax;
   private int levels;
   private int at;
-  /** A value has to follow. A flag instead of a call, because input decides how deep values are. */
+  /** Whether a value must follow. A flag instead of recursion, because the input determines the depth. */
   private boolean valueDue = true;
 
   private GoSyntax(byte[] text, int levelsMax) {
@@ -27,7 +27,6 @@ public final class GoSyntax {
     return explain(text, Integer.MAX_VALUE);
   }
 
-  /** For a parser that allows {@code levelsMax} levels of nesting. */
   public static String explain(byte[] text, int levelsMax) {
     return explain(text, levelsMax, "invalid UTF-8 in JSON input");
   }
@@ -59,7 +58,7 @@ public final class GoSyntax {
     }
   }
 
-  /** A value, or the beginning of one with parts. */
+  /** Scans a scalar, or the start of an object or list. */
   private void value() {
     switch (next("looking for beginning of value")) {
       case '{' -> beginObject();
@@ -232,7 +231,7 @@ public final class GoSyntax {
     }
   }
 
-  /** About the byte that was just read. */
+  /** Fails at the byte that was just read, unless the condition holds. */
   private void require(boolean right, String where) {
     if (!right) {
       at--;

@@ -10,7 +10,7 @@ public final class GoText {
 
   private GoText() {}
 
-  /** An octet as errors of Go's JSON scanner name it: as the character of that number. */
+  /** Quotes a byte as Go's JSON scanner does in errors. */
   static String character(byte value) {
     return switch (value) {
       case '\'' -> "'\\''";
@@ -22,7 +22,7 @@ public final class GoText {
     };
   }
 
-  /** What a body looks like: its beginning, in hexadecimal unless it is JSON. */
+  /** Returns the start of a body, in hexadecimal unless it is JSON. */
   public static String summary(byte[] body) {
     if (body.length == 0) {
       return "<empty>";

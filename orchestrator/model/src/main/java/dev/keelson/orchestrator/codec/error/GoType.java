@@ -2,7 +2,7 @@ package dev.keelson.orchestrator.codec.error;
 
 /** The name of a Go type in an error message, at a given depth of nested lists and maps. */
 public record GoType(String printed, int levels) {
-  /** {@code []v1.Container} and one level: {@code v1.Container}. */
+  /** Returns the element type, such as {@code v1.Container} for {@code []v1.Container} at level 1. */
   public String text() {
     var type = printed;
     for (var level = 0; level < levels; level++) {
@@ -18,7 +18,7 @@ public record GoType(String printed, int levels) {
     if (type.startsWith("map[")) {
       return bare(type.substring(type.indexOf(']') + 1));
     }
-    // A named list or map: all that the API has hold texts, apart from quantities, whose errors name no type.
+    // The API's named lists and maps hold strings, or quantities, whose errors name no type.
     return "string";
   }
 

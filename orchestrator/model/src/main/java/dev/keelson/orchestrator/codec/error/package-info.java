@@ -1,7 +1,8 @@
 /**
- * What is wrong with a body, in the words of Go's JSON decoder.
+ * Describes an invalid body with the messages of Go's JSON decoder.
  *
- * <p>Enter at {@link dev.keelson.orchestrator.codec.error.Unreadable}. No state.
+ * <p>Start at {@link dev.keelson.orchestrator.codec.error.Unreadable}. It is stateless, and runs on the caller's
+ * thread.
  *
  * <p>Must not know: schemas, HTTP.
  */

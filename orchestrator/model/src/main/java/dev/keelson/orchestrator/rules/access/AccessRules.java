@@ -33,10 +33,10 @@ public final class AccessRules {
   public static final KindRules<?> CERTIFICATE_SIGNING_REQUEST =
       KindRules.of(CertificateSigningRequestField::of, SigningRequests::check, SigningRequests::changed)
           .status(SigningRequests::statusChanged).named(NameRule.PATH_SEGMENT).with(NAME_CHECKED_LAST);
-  /** Of a certificate request that is approved or denied through its subresource. */
+  /** The rules of a CertificateSigningRequest's {@code approval} subresource. */
   public static final KindRules<?> APPROVAL = KindRules.of(CertificateSigningRequestField::of, _ -> {})
       .status(SigningRequests::decided);
-  /** Also of validating webhooks, whose fields are a subset. */
+  /** Also applies to validating webhooks, whose fields are a subset. */
   public static final KindRules<?> WEBHOOKS = KindRules.of(MutatingWebhookConfigurationField::of, Webhooks::check)
       .with(PREFIX_RECHECKED);
   public static final KindRules<?> ADMISSION_POLICY =

@@ -98,7 +98,7 @@ final class AdmissionPolicies {
     actions(binding.spec().validationActions());
   }
 
-  /** What the bindings of both kinds of policies have. */
+  /** Checks the fields that the bindings of both kinds of policies share. */
   static void reference(ValidatingAdmissionPolicyBindingSpecField spec) {
     Values.required(spec.policyName(), Values::subdomain);
     if (spec.paramRef().present()) {

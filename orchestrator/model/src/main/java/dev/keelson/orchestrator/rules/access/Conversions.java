@@ -35,13 +35,13 @@ public final class Conversions {
     Values.required(versions, Webhooks::reviewVersions);
   }
 
-  /** It has the same fields as that of an admission webhook. */
+  /** Returns the client config, which has the same fields as an admission webhook's. */
   private static WebhookClientConfigField client(CustomResourceConversionField conversion) {
     return WebhookClientConfigField.of(
         conversion.misspelled("webhookClientConfig").with(conversion.webhook().clientConfig().node()));
   }
 
-  /** Manifests often have a placeholder that a controller replaces. It must not replace a working bundle again. */
+  /** Rejects replacing a working bundle with the placeholder that manifests often have for a controller to fill. */
   static void checkCaBundle(CustomResourceConversionField conversion, CustomResourceConversionField old) {
     var bundle = client(conversion).caBundle();
     if (conversion.strategy().is("Webhook") && isPlaceholder(bundle.text())

@@ -103,7 +103,7 @@ final class Definitions {
     }
   }
 
-  /** The text becomes an HTTP header. */
+  /** Checks the deprecation warning, which becomes an HTTP header. */
   private static void deprecation(CustomResourceDefinitionVersionField version) {
     var warning = version.deprecationWarning();
     var text = warning.text();

@@ -18,7 +18,7 @@ import java.util.stream.IntStream;
 /** Validates certificate signing requests. */
 final class SigningRequests {
   private static final int SECONDS_MIN = 600;
-  /** It signed whatever was approved, members of system:masters too; v1 never had it. */
+  /** The legacy signer, which signed any approved request, even for system:masters. v1 never allowed it. */
   private static final String LEGACY = "kubernetes.io/legacy-unknown";
 
   private static final List<String> DECISIONS = List.of("Approved", "Denied");
@@ -82,7 +82,7 @@ final class SigningRequests {
     Values.unchanged(request.spec(), old.spec());
   }
 
-  /** What is approved cannot be denied as well, and a decision cannot be taken back. */
+  /** Checks that a request is not both approved and denied, and that no decision is removed. */
   static void decided(CertificateSigningRequestField request, CertificateSigningRequestField old) {
     var conditions = request.status().conditions();
     for (var type : List.of("Approved", "Denied", "Failed")) {
@@ -137,7 +137,6 @@ final class SigningRequests {
     }
   }
 
-  /** Approvals and denials, which are written through another subresource. */
   private static List<JsonNode> ofType(String type, ListField<CertificateSigningRequestConditionField> conditions) {
     return conditions.stream().filter(condition -> condition.type().is(type)).map(FieldValue::node).toList();
   }

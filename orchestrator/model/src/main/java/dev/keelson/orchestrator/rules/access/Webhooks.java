@@ -76,7 +76,7 @@ final class Webhooks {
     }
   }
 
-  /** Of webhooks and policies. Their expressions are checked where they are compiled. */
+  /** Checks the names of match conditions. Their expressions are checked where they are compiled. */
   static void conditionNames(ListField<MatchConditionField> conditions) {
     if (conditions.legacyRules()) {
       return;
@@ -151,7 +151,7 @@ final class Webhooks {
     }
   }
 
-  /** Of webhooks, here and of conversions. */
+  /** Checks the client config of an admission or conversion webhook. */
   static void client(WebhookClientConfigField client) {
     var address = client.url();
     var service = client.service();

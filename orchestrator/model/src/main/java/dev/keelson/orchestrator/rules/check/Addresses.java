@@ -14,7 +14,7 @@ public final class Addresses {
     network.invalid(IpSyntax.network(network.text()));
   }
 
-  /** Of an endpoint, or reached from outside: an address that means the machine itself would lead nowhere. */
+  /** Rejects unspecified, loopback and link-local addresses, which other machines cannot reach. */
   public static void notSpecial(FieldValue address) {
     var ip = IpSyntax.parse(address.text());
     if (ip.isEmpty()) {

@@ -24,7 +24,7 @@ public final class Amounts {
 
   private Amounts() {}
 
-  /** Empty when nothing is there, or no amount (decoding has refused that). */
+  /** Returns empty for an absent value, and for an invalid one, which decoding has already rejected. */
   public static Optional<Quantity> of(FieldValue amount) {
     if (amount.blank()) {
       return Optional.empty();
@@ -36,14 +36,14 @@ public final class Amounts {
     }
   }
 
-  /** Positive when the first is more; 0 also when one of them is absent. */
+  /** Compares two quantities. Returns 0 if either is absent. */
   public static int compare(FieldValue left, FieldValue right) {
     var first = of(left);
     var second = of(right);
     return first.isPresent() && second.isPresent() ? first.get().compareTo(second.get()) : 0;
   }
 
-  /** Not negative, and whole where there are no parts of it. */
+  /** Checks that a quantity is not negative, and is an integer for an indivisible resource. */
   public static void amount(String resource, FieldValue amount) {
     var quantity = of(amount);
     if (quantity.isEmpty()) {
@@ -67,7 +67,7 @@ public final class Amounts {
     return COUNTED.contains(resource) || isExtended(resource);
   }
 
-  /** Of containers: {@code cpu}, {@code hugepages-2Mi}, {@code example.com/gpu}. */
+  /** Checks a container's resource name, such as {@code cpu}, {@code hugepages-2Mi} or {@code example.com/gpu}. */
   public static void containerResource(String name, FieldValue place) {
     resource(name, place);
     if (!name.contains("/") && !OF_CONTAINERS.contains(name) && !isHugePages(name)) {
@@ -77,7 +77,7 @@ public final class Amounts {
     }
   }
 
-  /** Of anything. */
+  /** Checks the rules for all resource names. */
   public static void resource(String name, FieldValue place) {
     var problems = Labels.key(name);
     problems.forEach(problem -> place.invalid(name, problem));
@@ -87,7 +87,7 @@ public final class Amounts {
     }
   }
 
-  /** Of quotas: also numbers of objects, as {@code count/jobs.batch}. */
+  /** Checks a quota's resource name, which may be an object count such as {@code count/jobs.batch}. */
   public static void quotaResource(String name, FieldValue place) {
     resource(name, place);
     if (!name.contains("/") && !isStandardOfQuotas(name) && !isHugePages(name)
@@ -96,7 +96,7 @@ public final class Amounts {
     }
   }
 
-  /** What quotas know by name; not {@code count/jobs.batch} and the like. */
+  /** Whether this is a standard quota resource, unlike {@code count/jobs.batch}. */
   public static boolean isStandardOfQuotas(String name) {
     return QUOTA_ONLY.contains(name);
   }
@@ -105,7 +105,7 @@ public final class Amounts {
     return name.startsWith(HUGE_PAGES);
   }
 
-  /** May more be promised than there is? Not of what cannot be shared. */
+  /** Whether the limit may exceed the request, which huge pages and extended resources do not allow. */
   public static boolean mayBeOvercommitted(String name) {
     return isNative(name) && !isHugePages(name);
   }

@@ -7,7 +7,7 @@ public interface Change<F extends FieldValue> {
     return (value, old) -> {};
   }
 
-  /** The old value is the same place in the old object. */
+  /** Checks a value against the value at the same path in the old object. */
   void on(F value, F old);
 
   default Change<F> and(Change<F> other) {
@@ -17,7 +17,7 @@ public interface Change<F extends FieldValue> {
     };
   }
 
-  /** The new value has to be right in itself, whatever it was. */
+  /** Returns a check that validates the new value and ignores the old one. */
   static <F extends FieldValue> Change<F> rechecked(Check<F> check) {
     return (value, old) -> check.on(value);
   }

@@ -9,7 +9,7 @@ public final class DriverNames {
 
   private DriverNames() {}
 
-  /** Capitals are allowed. */
+  /** Checks a driver's name, which may contain upper-case letters. */
   public static void check(FieldValue name) {
     Values.requiredText(name);
     if (!name.legacyRules() && name.text().length() > LENGTH_MAX) {

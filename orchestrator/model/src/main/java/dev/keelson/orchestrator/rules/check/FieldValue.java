@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A value in an object with its path, and the list of errors found so far. Reading never fails: absent values are
- * empty, 0 or false. The text of the path is only created for an error.
+ * empty, 0 or false. One request's thread uses an instance. The text of the path is only created for an error.
  *
  * <p>The build generates a subclass, called a cursor, for each struct in a built-in kind. It has a method for each
  * field: {@code deployment.spec().replicas().invalid(...)}. A name that this class already uses gets a suffix, as in
@@ -71,12 +71,12 @@ public class FieldValue {
     return next instanceof Key(var key) ? node.path(key) : node.path((Integer) next);
   }
 
-  /** A whole object. */
+  /** Returns the root value of an object. */
   public static FieldValue of(JsonNode object, List<FieldError> errors, Release release) {
     return new FieldValue(null, "", object, errors, release, !release.atLeast(Release.V1_33));
   }
 
-  /** For rules that are the same in every release. */
+  /** Returns the root value for rules that are the same in every release. */
   public static FieldValue of(JsonNode object, List<FieldError> errors) {
     return of(object, errors, Release.LATEST);
   }
@@ -90,7 +90,7 @@ public class FieldValue {
     return release.has(feature);
   }
 
-  /** For values that have no cursor, and for names that are only known at run time. */
+  /** Returns a field by name, for values without a cursor and for names known only at run time. */
   public FieldValue at(String field) {
     return new FieldValue(this, field);
   }
@@ -115,7 +115,7 @@ public class FieldValue {
     return at(name);
   }
 
-  /** The same field of another struct, usually the old one. */
+  /** Returns the same field of another struct, usually the old one. */
   public FieldValue in(FieldValue struct) {
     return new FieldValue(struct, step);
   }
@@ -129,7 +129,7 @@ public class FieldValue {
     return new ListField<>(this, field, FieldValue::new);
   }
 
-  /** Another value in the same place: the old one, or one that was put together for a check. */
+  /** Returns another value with this path, such as the old value or one built for a check. */
   public FieldValue with(JsonNode value) {
     return new FieldValue(value, this);
   }
@@ -143,7 +143,7 @@ public class FieldValue {
     return items;
   }
 
-  /** The keys of a map, in the order of the alphabet. */
+  /** The keys of a map, sorted. */
   public List<String> keys() {
     var keys = new ArrayList<String>(node.size());
     for (var member : node.properties()) {
@@ -161,12 +161,12 @@ public class FieldValue {
     return node;
   }
 
-  /** There, and not null. An empty text or list is present. */
+  /** Whether the value exists and is not null. An empty string or list is present. */
   public boolean present() {
     return !node.isMissingNode() && !node.isNull();
   }
 
-  /** Absent, or an empty text, list or map. */
+  /** Whether the value is absent, or an empty string, list or map. */
   public boolean blank() {
     return !present() || (node.isContainerNode() ? node.isEmpty() : (node.isTextual() && node.textValue().isEmpty()));
   }
@@ -184,7 +184,7 @@ public class FieldValue {
         && TypedEquality.same(shape.get(), node, other.node);
   }
 
-  /** Empty if the path is neither in metadata nor in the schema of a built-in kind. */
+  /** Returns empty if the path is neither in metadata nor in the schema of a built-in kind. */
   private Optional<Shape> shape() {
     if (parent == null) {
       return Schema.load().kind(at("apiVersion").text(), at("kind").text()).map(Kind::shape);
@@ -205,7 +205,7 @@ public class FieldValue {
         ? struct.field(step.toString()) : Optional.empty();
   }
 
-  /** Empty where there is nothing, or null. */
+  /** Returns an empty string for an absent or null value. */
   public String text() {
     return node.isNull() ? "" : node.asText();
   }
@@ -243,7 +243,7 @@ public class FieldValue {
     details.forEach(this::invalid);
   }
 
-  /** Another value than the one that is there is named. */
+  /** Reports an error that shows the given value instead of this one. */
   public void invalid(String value, String detail) {
     add(() -> FieldError.invalid(path(), value, detail));
   }
@@ -252,12 +252,12 @@ public class FieldValue {
     add(() -> FieldError.invalid(path(), value, detail));
   }
 
-  /** A struct as a whole is wrong, and is not shown. */
+  /** Reports an error without showing the value. */
   public void invalidWhole(String detail) {
     add(() -> FieldError.invalid(path(), detail));
   }
 
-  /** It is the key of an entry that is wrong. */
+  /** Reports errors about the key of a map entry. */
   public void invalidKey(String key, Collection<String> details) {
     details.forEach(detail -> invalid(key, detail));
   }
@@ -285,7 +285,7 @@ public class FieldValue {
     add(() -> FieldError.notSupported(path(), text(), supported));
   }
 
-  /** Of a struct, which is shown whole. */
+  /** Reports an unsupported struct, and shows all of it. */
   public void unsupported(JsonNode value, Collection<String> supported) {
     var text = FieldError.notSupported(path(), "", supported).body();
     add(() -> new FieldError(path(), "FieldValueNotSupported", text.replaceFirst("\"\"", "")
@@ -316,7 +316,7 @@ public class FieldValue {
     add(() -> new FieldError(path(), "InternalError", "Internal error: " + detail));
   }
 
-  /** An error that was found elsewhere, whose own path is replaced by this one. */
+  /** Reports an error that was found elsewhere, under this value's path. */
   public void report(FieldError error) {
     add(() -> new FieldError(path(), error.reason(), error.body()));
   }
@@ -358,7 +358,7 @@ public class FieldValue {
     return found.isEmpty();
   }
 
-  /** The same value under another name, for the paths that Kubernetes misspells. */
+  /** Returns this value under another path, for the paths that Kubernetes misspells. */
   public FieldValue shownAs(FieldValue place) {
     return place.with(node);
   }
@@ -373,7 +373,7 @@ public class FieldValue {
     return present() ? this : with(NullNode.getInstance());
   }
 
-  /** Such as {@code spec.containers[0].name}. */
+  /** Returns the path, such as {@code spec.containers[0].name}. */
   public String path() {
     if (parent == null) {
       return "";

@@ -9,22 +9,22 @@ import java.util.function.Function;
  * The validation rules of one kind.
  *
  * @param cursor gives an object the type of its kind, such as {@code PodField::of}
- * @param check what an object must keep when it is created
- * @param change what an update must keep; it calls {@code check} itself where Kubernetes checks the new object too
- * @param status the same for the status subresource
+ * @param check validates a new object
+ * @param change validates an update; it calls {@code check} itself where Kubernetes checks the new object too
+ * @param status validates an update of the status subresource
  * @param metadata how its metadata differs from the rules for all kinds
  */
 public record KindRules<F extends FieldValue>(Function<FieldValue, F> cursor, NameRule names, Check<F> check,
     Change<F> change, Change<F> status, Set<MetadataRule> metadata) {
-  /** Only metadata is looked at. */
+  /** The rules of a kind that has only the metadata checks. */
   public static final KindRules<FieldValue> NONE = of(value -> value, _ -> {});
 
-  /** An update has to keep what a new object has to keep. */
+  /** Returns rules that apply {@code check} to both creation and update. */
   public static <F extends FieldValue> KindRules<F> of(Function<FieldValue, F> cursor, Check<F> check) {
     return of(cursor, check, Change.none());
   }
 
-  /** An update has to keep what a new object has to keep, and more. */
+  /** Returns rules that apply {@code check} to creation and update, and also {@code change} to an update. */
   public static <F extends FieldValue> KindRules<F> of(
       Function<FieldValue, F> cursor, Check<F> check, Change<F> change) {
     return new KindRules<>(cursor, NameRule.SUBDOMAIN, check, Change.rechecked(check).and(change), Change.none(),
@@ -35,7 +35,7 @@ public record KindRules<F extends FieldValue>(Function<FieldValue, F> cursor, Na
     return new KindRules<>(cursor, rule, check, change, status, metadata);
   }
 
-  /** Instead of the check and what may change. */
+  /** Replaces the whole update validation, including the repetition of {@code check}. */
   public KindRules<F> changing(Change<F> whole) {
     return new KindRules<>(cursor, names, check, whole, status, metadata);
   }
@@ -58,7 +58,7 @@ public record KindRules<F extends FieldValue>(Function<FieldValue, F> cursor, Na
     return with(MetadataRule.ANY_FINALIZERS);
   }
 
-  /** For kinds whose own validation in Kubernetes ignores metadata, so that only the rules for all objects apply. */
+  /** Applies only the generic metadata rules, for kinds whose own validation in Kubernetes ignores metadata. */
   public KindRules<F> withGenericMetadata() {
     return named(NameRule.PATH_SEGMENT).withAnyFinalizers().with(MetadataRule.CHECKED_LAST);
   }

@@ -43,7 +43,7 @@ public final class ListField<F extends FieldValue> extends FieldValue implements
     return new ListField<>(node(), place, item);
   }
 
-  /** The same list with items of another type that has the same fields: {@code as(ContainerField::new)}. */
+  /** Views the list with items of another type that has the same fields: {@code as(ContainerField::new)}. */
   public <G extends FieldValue> ListField<G> as(BiFunction<FieldValue, Object, G> otherItem) {
     return new ListField<>(node(), this, otherItem);
   }

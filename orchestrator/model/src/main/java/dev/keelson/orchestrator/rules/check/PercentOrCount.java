@@ -27,7 +27,7 @@ public final class PercentOrCount {
     }
   }
 
-  /** -1 if it is not a percentage. */
+  /** Returns -1 if it is not a percentage. */
   private static long percent(FieldValue part) {
     if (!Identifiers.percentage(part.text()).isEmpty()) {
       return -1;

@@ -10,7 +10,7 @@ import java.util.function.Predicate;
  * Both must have been decoded and defaulted, so that quantities and times have the same form.
  */
 public final class SemanticEquality {
-  /** In these, an entry with an empty value differs from none. */
+  /** The maps in which an entry with an empty value differs from a missing entry. */
   private static final Set<String> TEXT_MAPS =
       Set.of("annotations", "labels", "matchLabels", "nodeSelector", "volumeAttributes");
 
@@ -20,7 +20,7 @@ public final class SemanticEquality {
     return same(left, right, SemanticEquality::empty);
   }
 
-  /** False and 0 differ from an absent value. Decoding only keeps them in fields where that makes a difference. */
+  /** Compares, but treats false and 0 as different from absent. Decoding keeps them only where that matters. */
   public static boolean sameWithZeros(JsonNode left, JsonNode right) {
     return same(left, right, value -> !value.isBoolean() && !value.isNumber() && empty(value));
   }

@@ -53,7 +53,7 @@ public final class Values {
     }
   }
 
-  /** A user's or group's number. */
+  /** Checks a user or group ID. */
   public static void accountId(FieldValue number) {
     if (number.present()) {
       between(number, 0, Integer.MAX_VALUE);
@@ -73,7 +73,7 @@ public final class Values {
     }
   }
 
-  /** Like {@link #oneOf}, but an absent value is reported as unsupported. */
+  /** Checks the value like {@link #oneOf}, but reports an absent one as unsupported. */
   public static void supported(FieldValue text, Collection<String> values) {
     if (!values.contains(text.text())) {
       text.unsupported(values);
@@ -114,7 +114,7 @@ public final class Values {
     name.invalid(Labels.key(name.text()));
   }
 
-  /** Keys and values of a map of labels; errors are reported for the map. */
+  /** Checks the keys and values of a map of labels; errors are reported for the map. */
   public static void labels(FieldValue labels) {
     for (var key : labels.keys()) {
       Labels.key(key).forEach(problem -> labels.invalid(key, problem));
@@ -123,7 +123,7 @@ public final class Values {
     }
   }
 
-  /** Every item of a list of texts once. */
+  /** Checks that a list of strings has no duplicates. */
   public static void unique(FieldValue list) {
     var seen = new HashSet<String>();
     for (var item : list.items()) {

@@ -32,7 +32,7 @@ public final class ConfigRules {
       .status(Quotas::statusChanged);
   public static final KindRules<?> EVENT = KindRules.of(EventField::of, Events::check).withGenericMetadata();
 
-  /** Of events.k8s.io, after conversion to the core group. */
+  /** The rules of events.k8s.io, applied after conversion to the core group. */
   public static final KindRules<?> NEW_EVENT = KindRules.of(EventField::of, Events::checkNew)
       .changing(Events::newChanged);
 

@@ -99,7 +99,7 @@ final class LimitRanges {
     }
   }
 
-  /** These are whole numbers, so that 300m / 100m is exactly 3. */
+  /** Returns milli-units, which are integers, so that 300m / 100m is exactly 3. */
   private static double thousandths(FieldValue amount) {
     return Amounts.of(amount).map(quantity -> quantity.amount().movePointRight(3).doubleValue()).orElse(0.0);
   }

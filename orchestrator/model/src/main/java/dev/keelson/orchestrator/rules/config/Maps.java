@@ -13,7 +13,7 @@ import java.util.List;
 
 /** Validates config maps and secrets. */
 final class Maps {
-  /** Of all values together: an object has to fit into a request to the store. */
+  /** The limit for all values together, so that the object fits into a request to the store. */
   private static final int BYTES_MAX = 1 << 20;
 
   private static final JsonMapper JSON = JsonMapper.builder().build();

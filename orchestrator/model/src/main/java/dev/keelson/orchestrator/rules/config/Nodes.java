@@ -88,7 +88,6 @@ final class Nodes {
     }
   }
 
-  /** A binding names a node. */
   static void binding(BindingField binding) {
     var kind = binding.target().kind();
     if (!kind.blank() && !kind.is("Node")) {

@@ -49,7 +49,7 @@ final class Quotas {
     }
   }
 
-  /** A scope selects pods or claims, and limits only what those use. Others' resources are not held against it. */
+  /** Rejects standard resources that the scope's pods or claims cannot use. Other resources are not checked. */
   private static void applied(String scope, FieldValue hard, FieldValue scopeField) {
     Predicate<String> fits = switch (scope) {
       case "BestEffort" -> OF_PODS::contains;

@@ -1,7 +1,8 @@
 /**
  * Validation of cluster configuration: namespaces, nodes, config maps, secrets, accounts, limits, quotas.
  *
- * <p>Enter at {@link dev.keelson.orchestrator.rules.config.ConfigRules}. No state.
+ * <p>Start at {@link dev.keelson.orchestrator.rules.config.ConfigRules}. It is stateless, and runs on the caller's
+ * thread.
  *
  * <p>Must not know: the kinds of other packages.
  */

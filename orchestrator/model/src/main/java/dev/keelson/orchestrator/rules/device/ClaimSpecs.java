@@ -21,7 +21,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** What a claim asks for: requests, constraints, and configuration for drivers. */
+/** Validates the spec of a ResourceClaim: requests, constraints, and configuration for drivers. */
 final class ClaimSpecs {
   static final int ITEMS_MAX = 32;
 
@@ -39,7 +39,7 @@ final class ClaimSpecs {
     Lists.bounded(devices.config(), ITEMS_MAX, config -> config(config, names));
   }
 
-  /** Each request, and each of its alternatives as {@code request/alternative}. */
+  /** Returns the name of each request, and of each of its alternatives as {@code request/alternative}. */
   static Set<String> requestNames(ResourceClaimSpecField spec) {
     var names = new HashSet<String>();
     for (var request : spec.devices().requests()) {
@@ -68,7 +68,7 @@ final class ClaimSpecs {
     }
   }
 
-  /** The fields that an exact request and an alternative have in common. */
+  /** Checks the fields that an exact request and an alternative have in common. */
   private static void demand(ExactDeviceRequestField demand) {
     Values.required(demand.deviceClassName(), Values::subdomain);
     selectors(demand.selectors());
@@ -134,7 +134,7 @@ final class ClaimSpecs {
     }
   }
 
-  /** A JSON object that only the driver understands. */
+  /** Checks a JSON object that only the driver understands. */
   static void driverData(FieldValue data) {
     if (!data.present()) {
       data.required("");

@@ -21,7 +21,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The status of a claim: its allocation, its consumers, and what drivers report about its devices. */
+/**
+ * Validates the status of a ResourceClaim: its allocation, its consumers, and what drivers report about its devices.
+ */
 final class ClaimStatuses {
   private static final int CONSUMERS_MAX = 256;
   private static final int CONDITIONS_MAX = 8;
@@ -63,7 +65,7 @@ final class ClaimStatuses {
       identity(AllocatedDeviceStatusField.of(result));
       Devices.bindingConditions(result.bindingConditions(), result.bindingFailureConditions());
     });
-    // Those of the classes, and those of the claim.
+    // The list has the configuration of both the classes and the claim.
     Lists.bounded(allocation.devices().config(), 2 * ClaimSpecs.ITEMS_MAX, config -> {
       Values.oneOf(config.source(), List.of("FromClaim", "FromClass"));
       ClaimSpecs.config(DeviceClaimConfigurationField.of(config), requests);

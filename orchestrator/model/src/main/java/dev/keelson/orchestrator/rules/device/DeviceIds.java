@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 public final class DeviceIds {
   private DeviceIds() {}
 
-  /** {@code driver/pool/device}, followed by the share's id if the device is shared. */
+  /** Returns {@code driver/pool/device}, followed by the share's id if the device is shared. */
   public static String of(AllocatedDeviceStatus device) {
     return device.driver() + "/" + device.pool() + "/" + device.device()
         + device.shareID().map(share -> "/" + share).orElse("");

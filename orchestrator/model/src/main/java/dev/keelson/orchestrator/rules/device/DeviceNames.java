@@ -10,7 +10,7 @@ import dev.keelson.orchestrator.value.Names;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
-/** The syntax of the names of pools and attributes. */
+/** Checks the syntax of the names of pools and attributes. */
 final class DeviceNames {
   private static final int POOL_BYTES_MAX = 253;
   private static final int IDENTIFIER_BYTES_MAX = 32;
@@ -18,7 +18,7 @@ final class DeviceNames {
 
   private DeviceNames() {}
 
-  /** DNS subdomains, separated by slashes. */
+  /** Checks a pool's name: DNS subdomains, separated by slashes. */
   static void pool(FieldValue name) {
     if (name.blank()) {
       name.required("");
@@ -30,7 +30,7 @@ final class DeviceNames {
     }
   }
 
-  /** The name of an attribute or a capacity: an identifier, with or without a domain. */
+  /** Checks the name of an attribute or a capacity: an identifier, with or without a domain. */
   static void attribute(String name, FieldValue place) {
     int slash = name.indexOf('/');
     if (name.isEmpty()) {

@@ -14,7 +14,7 @@ import dev.keelson.orchestrator.value.SemanticVersion;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** One device of a ResourceSlice. */
+/** Validates one device of a ResourceSlice. */
 final class Devices {
   private static final int ENTRIES_MAX = 32;
   private static final int KEY_LENGTH_MAX = 96;
@@ -84,7 +84,7 @@ final class Devices {
     }
   }
 
-  /** A set of counters that a slice offers, or that a device consumes. */
+  /** Checks a set of counters that a slice offers, or that a device consumes. */
   static void counters(FieldValue name, MapField<CounterField> counters) {
     Values.required(name, Values::label);
     Values.requiredText(counters);
@@ -92,7 +92,7 @@ final class Devices {
     counters.keys().forEach(key -> counters.invalidKey(key, Names.label(key)));
   }
 
-  /** Of a device, or of its copy in an allocation. */
+  /** Checks the binding conditions of a device, or of its copy in an allocation. */
   static void bindingConditions(ListField<FieldValue> ready, ListField<FieldValue> failed) {
     Lists.distinct(ready, BINDING_CONDITIONS_MAX, Values::qualifiedName);
     Lists.distinct(failed, BINDING_CONDITIONS_MAX, Values::qualifiedName);

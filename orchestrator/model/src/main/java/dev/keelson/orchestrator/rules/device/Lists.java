@@ -22,7 +22,7 @@ final class Lists {
     }
   }
 
-  /** No two items have the same value in the field {@code key}. */
+  /** Checks the list, and that no two items have the same value in the field {@code key}. */
   static <F extends FieldValue> void keyed(
       ListField<F> list, int itemsMax, Function<F, FieldValue> key, Check<F> item) {
     bounded(list, itemsMax, item);

@@ -8,7 +8,7 @@ import dev.keelson.orchestrator.rules.fields.resource.v1.DeviceCapacityField;
 import dev.keelson.orchestrator.value.Quantity;
 import java.util.List;
 
-/** The amounts of a capacity that claims may request when they share a device. */
+/** Validates the amounts of a capacity that claims may request when they share a device. */
 final class RequestPolicies {
   private static final int VALUES_MAX = 10;
 

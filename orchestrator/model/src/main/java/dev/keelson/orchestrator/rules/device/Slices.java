@@ -12,10 +12,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The spec of a ResourceSlice: its pool, and the nodes that can reach its devices. */
+/** Validates the spec of a ResourceSlice: its pool, and the nodes that can reach its devices. */
 final class Slices {
   private static final int DEVICES_MAX = 128;
-  /** If one of them has taints or consumes counters. */
+  /** The limit if any device has taints or consumes counters. */
   private static final int ADVANCED_DEVICES_MAX = 64;
   private static final int COUNTER_SETS_MAX = 8;
   private static final String ONE_OF_SLICE =
@@ -59,7 +59,7 @@ final class Slices {
     Values.unchanged(spec.nodeName().orEmptyMap(), old.nodeName());
   }
 
-  /** Of a slice, or of a device, which has the same fields except for perDeviceNodeSelection. */
+  /** Checks the node selection of a slice, or of a device, which lacks only perDeviceNodeSelection. */
   private static void nodeSelection(ResourceSliceSpecField owner, String ifNone, String ifSeveral) {
     var chosen = new ArrayList<String>();
     var name = owner.nodeName();

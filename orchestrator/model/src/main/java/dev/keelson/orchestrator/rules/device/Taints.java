@@ -6,7 +6,7 @@ import dev.keelson.orchestrator.rules.fields.resource.v1.DeviceTaintField;
 import dev.keelson.orchestrator.rules.fields.resource.v1.DeviceTolerationField;
 import java.util.List;
 
-/** The taints of devices, and the tolerations of requests. */
+/** Validates the taints of devices, and the tolerations of requests. */
 final class Taints {
   private static final List<String> EFFECTS = List.of("NoExecute", "NoSchedule", "None");
 

@@ -1,7 +1,8 @@
 /**
  * Validation of dynamic resource allocation: device classes, claims, their templates, and slices.
  *
- * <p>Enter at {@link dev.keelson.orchestrator.rules.device.DeviceRules}. No state.
+ * <p>Start at {@link dev.keelson.orchestrator.rules.device.DeviceRules}. It is stateless, and runs on the caller's
+ * thread.
  *
  * <p>Must not know: CEL, whose expressions the API server compiles, and who writes an object.
  */

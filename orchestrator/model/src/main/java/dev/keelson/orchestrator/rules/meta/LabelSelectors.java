@@ -10,7 +10,7 @@ import java.util.List;
 public final class LabelSelectors {
   private LabelSelectors() {}
 
-  /** Absent is fine. */
+  /** Checks a selector, which may be absent. */
   public static void check(LabelSelectorField selector) {
     Values.labels(selector.matchLabels());
     selector.matchExpressions().forEach(LabelSelectors::requirement);
@@ -20,7 +20,6 @@ public final class LabelSelectors {
     return selector.passes(quiet -> check(LabelSelectorField.of(quiet)));
   }
 
-  /** Has to be there and to say something. */
   public static boolean isEmpty(LabelSelectorField selector) {
     return selector.matchLabels().blank() && selector.matchExpressions().blank();
   }
@@ -39,7 +38,7 @@ public final class LabelSelectors {
     requirement.values().forEach(value -> value.invalid(Labels.value(value.text())));
   }
 
-  /** Whether a requirement has values must fit its operator. */
+  /** Checks that a requirement has values exactly if its operator needs them. */
   public static void valueCount(LabelSelectorRequirementField requirement) {
     var values = requirement.values();
     switch (requirement.operator().text()) {

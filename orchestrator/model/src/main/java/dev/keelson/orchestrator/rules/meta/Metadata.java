@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
 
 /** Checks ObjectMeta (apimachinery's api/validation). Only the rule for names depends on the kind. */
 public final class Metadata {
-  /** So that watchers and caches, which hold annotations, keep a bound. */
+  /** Bounds the memory of watchers and caches, which hold the annotations. */
   private static final int ANNOTATION_BYTES_MAX = 256 << 10;
 
   private static final int MANAGER_BYTES_MAX = 128;
@@ -36,7 +36,7 @@ public final class Metadata {
     return new ObjectMetaField(object, ApiObject.METADATA_FIELD);
   }
 
-  /** Of a new object; its name has been generated, if it is to be. */
+  /** Checks the metadata of a new object, after name generation. */
   public static void created(ObjectMetaField metadata, NameRule names, boolean namespaced) {
     var prefix = metadata.generateName();
     if (!prefix.blank()) {
@@ -54,7 +54,7 @@ public final class Metadata {
     finalizers(metadata.finalizers());
   }
 
-  /** Of an object within a custom resource, which needs no name. */
+  /** Checks the metadata of an object embedded in a custom resource, which needs no name. */
   public static void embedded(ObjectMetaField metadata) {
     var prefix = metadata.generateName();
     if (!prefix.blank()) {
@@ -70,7 +70,7 @@ public final class Metadata {
     finalizers(metadata.finalizers());
   }
 
-  /** Of a template: whatever else is there is ignored. Kubernetes leaves "metadata" out of these paths. */
+  /** Checks only a template's labels and annotations. Kubernetes leaves "metadata" out of these paths. */
   public static void template(FieldValue template) {
     Values.labels(template.misspelled("labels").with(of(template).labels().node()));
     annotations(template.misspelled("annotations").with(of(template).annotations().node()));
@@ -113,7 +113,7 @@ public final class Metadata {
     }
   }
 
-  /** A key may have capitals in its prefix too. */
+  /** Checks annotations. Unlike a label key, an annotation key may have upper-case letters in its prefix. */
   private static void annotations(FieldValue annotations) {
     var bytes = 0L;
     for (var key : annotations.keys()) {

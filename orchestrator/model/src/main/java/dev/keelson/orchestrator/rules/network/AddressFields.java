@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 public final class AddressFields {
   private AddressFields() {}
 
-  /** Outside of the status. */
+  /** Returns the address fields outside the status. */
   public static List<FieldValue> addresses(String kind, FieldValue object) {
     return parseable(switch (kind) {
       case "Service" -> {

@@ -80,7 +80,7 @@ final class ClusterIps {
     }
   }
 
-  /** The first address stays; a second may come and go with the policy. */
+  /** The primary address is immutable; a second may be added or removed with the family policy. */
   private static void addresses(ServiceSpecField spec, ServiceSpecField before) {
     var addresses = spec.clusterIPs();
     var first = before.clusterIPs().at(0);

@@ -168,7 +168,7 @@ final class Endpoints {
   }
 
   static void sliceChanged(EndpointSliceField slice, EndpointSliceField old) {
-    // The endpoints are not held against a type that cannot change anyway.
+    // Unchanged endpoints are checked against the old type, so that a changed type causes only one error.
     boolean same = slice.endpoints().node().equals(old.endpoints().node());
     slice(slice, (same ? old : slice).addressType().text());
     Values.unchanged(slice.addressType(), old.addressType());

@@ -12,7 +12,7 @@ import dev.keelson.orchestrator.value.IpSyntax;
 import dev.keelson.orchestrator.value.Names;
 import java.util.stream.Stream;
 
-/** Validates the addresses that services have, and the networks that they are from. */
+/** Validates IPAddresses and ServiceCIDRs. */
 final class ServiceAddresses {
   private static final int NETWORKS_MAX = 2;
 
@@ -45,7 +45,9 @@ final class ServiceAddresses {
     networks(object, 0);
   }
 
-  /** @param stored how many of them cannot change, and so may keep their spelling */
+  /**
+   * @param stored the number of leading CIDRs that cannot change, and so may keep their spelling
+   */
   private static void networks(ServiceCIDRField object, int stored) {
     var networks = object.spec().cidrs();
     if (networks.blank()) {

@@ -186,7 +186,7 @@ final class Services {
     }
   }
 
-  /** Of the status of a Service or an Ingress. */
+  /** Checks a load balancer entry in the status of a Service or an Ingress. */
   static void balancerEntry(FieldValue ip, FieldValue host) {
     if (!ip.blank()) {
       Addresses.ip(ip);

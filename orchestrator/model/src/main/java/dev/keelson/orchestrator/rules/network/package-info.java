@@ -1,8 +1,8 @@
 /**
  * Validation of networking: services, endpoints, ingresses, network policies.
  *
- * <p>Enter at {@link dev.keelson.orchestrator.rules.network.NetworkRules}. Allocation checks whether an address or port
- * is available. No state.
+ * <p>Start at {@link dev.keelson.orchestrator.rules.network.NetworkRules}. Allocation checks whether an address or port
+ * is available. It is stateless, and runs on the caller's thread.
  *
  * <p>Must not know: the kinds of other packages.
  */

@@ -27,7 +27,7 @@ final class AppArmorAnnotations {
     }
   }
 
-  /** Otherwise an update could unconfine a container at its next restart. */
+  /** Rejects any change, which could unconfine a container at its next restart. */
   static void changed(PodField pod, PodField old) {
     var after = pod.metadata().annotations();
     var before = old.metadata().annotations();

@@ -20,7 +20,7 @@ final class Handlers {
 
   private Handlers() {}
 
-  /** Everything that a container may have which serves. */
+  /** Checks the hooks and probes of an app container or a sidecar. */
   static void serving(ContainerField container, FieldValue gracePeriodSeconds) {
     for (var hook : List.of(container.lifecycle().postStart(), container.lifecycle().preStop())) {
       if (hook.present()) {
@@ -32,7 +32,9 @@ final class Handlers {
     probe(container.startupProbe(), gracePeriodSeconds, true);
   }
 
-  /** @param kills a failure ends the container, so one success has to be enough */
+  /**
+   * @param kills whether a failure kills the container; the success threshold must then be 1
+   */
   private static void probe(ProbeField probe, FieldValue gracePeriodSeconds, boolean kills) {
     if (!probe.present()) {
       return;

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 /** Validates the formats in volume sources of network storage, beyond their required fields. */
 public final class InTreeVolumes {
   private static final String REGISTRY = "must be a host:port pair or multiple pairs separated by commas";
-  /** Of a partition or a logical unit. */
+  /** The highest partition number or LUN. */
   private static final int NUMBER_MAX = 255;
   private static final int TENANT_LENGTH_MAX = 64;
   private static final int INTERFACE_LENGTH_MAX = 64;

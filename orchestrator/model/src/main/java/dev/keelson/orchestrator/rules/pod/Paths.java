@@ -7,7 +7,7 @@ import java.util.List;
 final class Paths {
   private Paths() {}
 
-  /** Stays below the volume's root. */
+  /** Checks that the path stays below the volume's root. */
   static void descending(FieldValue path) {
     if (path.text().startsWith("/")) {
       path.invalid("must be a relative path");
@@ -25,7 +25,7 @@ final class Paths {
     return List.of(path.split("/")).contains("..");
   }
 
-  /** As a file's name in a volume: not hidden behind {@code ..} either, which the kubelet uses itself. */
+  /** Checks a file's path in a volume. It must not start with {@code ..}, a prefix that kubelet reserves. */
   static void file(FieldValue path) {
     descending(path);
     if (path.text().startsWith("..") && !path.text().startsWith("../")) {

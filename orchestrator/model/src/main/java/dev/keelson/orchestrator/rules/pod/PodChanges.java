@@ -53,7 +53,7 @@ public final class PodChanges {
     rest(spec, before);
   }
 
-  /** The annotations that decide how a node runs the pod. A write to the status can change annotations too. */
+  /** Checks the annotations that decide how a node runs the pod. A status update can change them too. */
   static void annotations(PodField pod, PodField old) {
     mirror(pod, old);
     AppArmorAnnotations.changed(pod, old);
@@ -71,7 +71,7 @@ public final class PodChanges {
     }
   }
 
-  /** May be set, and made shorter. */
+  /** Checks that the deadline is only set or shortened. Returns false if validation must stop. */
   private static boolean deadline(FieldValue deadline, FieldValue old) {
     if (!deadline.present()) {
       if (old.present()) {
@@ -108,13 +108,13 @@ public final class PodChanges {
     var before = old.stream().map(gate -> gate.name().text()).collect(Collectors.toCollection(HashSet::new));
     for (var gate : gates.stream().toList().reversed()) {
       var name = gate.name().text();
-      if (before.add(name)) { // of a repeated name, Kubernetes reports the last
+      if (before.add(name)) { // Kubernetes reports the last occurrence of a repeated name
         gate.name().forbidden("only deletion is allowed, but found new scheduling gate '" + name + "'");
       }
     }
   }
 
-  /** With what may change put back, nothing else may differ. */
+  /** Restores the mutable fields in a copy, and checks that nothing else differs. */
   private static void rest(PodSpecField spec, PodSpecField before) {
     if (same(spec, before) || !spec.node().isObject()) {
       return;
@@ -140,7 +140,7 @@ public final class PodChanges {
     return value.legacyRules() ? SemanticEquality.sameWithZeros(value.node(), old.node()) : value.sameAs(old);
   }
 
-  /** Before it is scheduled, a gated pod may be bound to fewer nodes. */
+  /** Allows narrowing the node selector and node affinity of a pod with scheduling gates. */
   private static void gated(PodSpecField spec, PodSpecField before, PodSpec munged) {
     var selector = spec.nodeSelector();
     var old = before.nodeSelector();
@@ -163,7 +163,7 @@ public final class PodChanges {
     }
   }
 
-  /** One of the terms has to hold, so another one would let in more nodes; all of a term has to. */
+  /** Terms are ORed, so none may be added. Requirements within a term are ANDed, so they may be. */
   private static void terms(ListField<NodeSelectorTermField> terms, ListField<NodeSelectorTermField> old) {
     if (old.blank()) {
       return;
@@ -181,7 +181,7 @@ public final class PodChanges {
 
   private static boolean onlyAdds(NodeSelectorTermField term, NodeSelectorTermField old) {
     if (old.matchExpressions().blank() && old.matchFields().blank()) {
-      return term.matchExpressions().blank() && term.matchFields().blank(); // it lets in no node at all
+      return term.matchExpressions().blank() && term.matchFields().blank(); // an empty term matches no node
     }
     return beginsWith(term.matchExpressions(), old.matchExpressions())
         && beginsWith(term.matchFields(), old.matchFields());
@@ -217,7 +217,7 @@ public final class PodChanges {
     }
   }
 
-  /** The subresource: containers may be added, none changed or removed. */
+  /** Checks that ephemeral containers are only added, and never changed or removed. */
   public static void ephemeralChanged(PodField pod, PodField old) {
     Pods.common(pod);
     var containers = pod.spec().ephemeralContainers();

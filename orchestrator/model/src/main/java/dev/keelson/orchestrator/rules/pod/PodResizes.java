@@ -174,7 +174,7 @@ public final class PodResizes {
         .map(each -> each.resourceName().text());
   }
 
-  /** What a resize cannot change. */
+  /** Returns a copy without CPU and memory, the only resources that a resize may change. */
   private static ObjectNode fixed(ResourceRequirementsField resources) {
     var rest = resources.view().copy();
     for (var amounts : List.of(rest.editRequests(), rest.editLimits())) {

@@ -19,17 +19,17 @@ public final class PodRules {
 
   private PodRules() {}
 
-  /** For persistent volumes, which share most types of sources with pods. */
+  /** Checks a persistent volume's source, for the types that pod volumes also have. */
   public static void volumeSource(PersistentVolumeSpecField volume, String type) {
     Volumes.source(VolumeField.of(volume), type);
   }
 
-  /** Of a persistent volume. */
+  /** Checks the iSCSI source of a persistent volume. */
   public static void iscsi(ISCSIVolumeSourceField source) {
     InTreeVolumes.iscsi(source, "must be valid format");
   }
 
-  /** Of a RuntimeClass, which has the rules of a container's limits. */
+  /** Checks a RuntimeClass's overhead by the rules for a container's limits. */
   public static void overhead(FieldValue amounts) {
     Resources.overhead(amounts);
   }

@@ -17,7 +17,7 @@ public final class PodSpecs {
 
   private PodSpecs() {}
 
-  /** A pod template: its labels, its annotations and its spec. */
+  /** Checks a pod template's labels, annotations and spec. */
   public static void template(PodTemplateSpecField template) {
     Metadata.template(template);
     FencingAnnotation.check(template.metadata().annotations());
@@ -89,7 +89,7 @@ public final class PodSpecs {
     Stream.of(names).filter(name -> !name.blank()).forEach(Values::subdomain);
   }
 
-  /** On the host's network a port is what it is; a template may leave it to be filled in. */
+  /** With hostNetwork, hostPort must equal containerPort. A template may omit it. */
   private static void hostPorts(PodSpecField spec, boolean ofPod) {
     if (!spec.hostNetwork().flag()) {
       return;

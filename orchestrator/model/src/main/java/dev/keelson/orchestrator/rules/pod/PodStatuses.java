@@ -19,7 +19,7 @@ import dev.keelson.orchestrator.value.IpSyntax;
 import java.util.HashSet;
 import java.util.List;
 
-/** Validates a pod's new status: what was decided once stays decided. */
+/** Validates an update of a pod's status. */
 final class PodStatuses {
   private PodStatuses() {}
 
@@ -109,14 +109,17 @@ final class PodStatuses {
     user.supplementalGroups().forEach(Values::accountId);
   }
 
-  /** Any other pod gets a new sandbox when it loses one, and the agent then runs its init containers again. */
+  /**
+   * Whether the pod never restarts anything. Any other pod gets a new sandbox when it loses one, and the agent then
+   * runs its init containers again.
+   */
   private static boolean runsOnce(PodSpecField spec) {
     return spec.containers().stream().map(container -> container.restartPolicy())
         .allMatch(own -> (own.present() ? own : spec.restartPolicy()).is("Never"))
         && Containers.all(spec).stream().allMatch(container -> container.restartPolicyRules().blank());
   }
 
-  /** A container that is done stays done, unless a policy or a rule starts it again. */
+  /** Checks that a terminated container stays terminated, unless a restart policy or rule allows a restart. */
   private static void ended(
       ListField<ContainerStatusField> statuses, PodField old, ListField<ContainerField> containers, String podPolicy) {
     var stored = statuses.in(old.status());

@@ -6,7 +6,7 @@ import dev.keelson.orchestrator.rules.fields.core.v1.PodField;
 import dev.keelson.orchestrator.rules.fields.core.v1.VolumeField;
 import java.util.List;
 
-/** Validates pods: what is not part of their spec. */
+/** Validates a pod: its annotations, and the rules that do not apply to templates. */
 public final class Pods {
   static final String MIRROR = "kubernetes.io/config.mirror";
   private static final String DELETION_COST = "controller.kubernetes.io/pod-deletion-cost";
@@ -27,7 +27,7 @@ public final class Pods {
     }
   }
 
-  /** The rules for every version of a pod. */
+  /** Checks the rules that apply to both creation and update. */
   public static void common(PodField pod) {
     annotations(pod);
     var spec = pod.spec();

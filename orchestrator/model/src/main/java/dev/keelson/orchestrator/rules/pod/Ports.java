@@ -43,7 +43,9 @@ public final class Ports {
     }
   }
 
-  /** @param taken what other containers of the pod have; grows */
+  /**
+   * @param taken the host ports of the pod's other containers, to which this adds
+   */
   static void hostPorts(ContainerField container, Set<String> taken) {
     for (var port : container.ports()) {
       var host = port.hostPort();

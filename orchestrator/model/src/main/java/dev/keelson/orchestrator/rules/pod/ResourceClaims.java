@@ -42,7 +42,7 @@ final class ResourceClaims {
     }
   }
 
-  /** With the field names of Kubernetes' internal type. */
+  /** Returns the claim with the field names of Kubernetes' internal type. */
   private static JsonNode shown(PodResourceClaimField claim) {
     return JsonNodeFactory.instance.objectNode().put("Name", claim.name().text())
         .put("ResourceClaimName", claim.resourceClaimName().node().textValue())

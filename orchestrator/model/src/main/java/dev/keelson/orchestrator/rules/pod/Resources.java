@@ -85,7 +85,7 @@ final class Resources {
     }
   }
 
-  /** Of the pod as a whole. */
+  /** Checks the pod-level resources and the overhead. */
   static void pod(PodSpecField spec) {
     var resources = spec.resources();
     if (resources.present() && spec.os().name().is("windows")) {

@@ -42,7 +42,6 @@ public final class Scheduling {
     pods(PodAffinityField.of(affinity.podAntiAffinity()));
   }
 
-  /** As in affinity and in persistent volumes. */
   public static void nodeSelector(NodeSelectorField selector) {
     var terms = selector.nodeSelectorTerms();
     if (terms.blank()) {
@@ -114,7 +113,6 @@ public final class Scheduling {
     }
   }
 
-  /** Of pods and of runtime classes. */
   public static void tolerations(ListField<TolerationField> tolerations) {
     for (var toleration : tolerations) {
       var key = toleration.key();

@@ -5,10 +5,10 @@ import java.util.Set;
 /**
  * The volumes of a pod that its containers can mount.
  *
- * @param names of all volumes
- * @param blocks of those that may be used as block devices: claims
- * @param images of those that hold an image
- * @param emptyDirs of those from which environment variables can be read
+ * @param names the names of all volumes
+ * @param blocks the claims, which may be used as block devices
+ * @param images the image volumes
+ * @param emptyDirs the emptyDir volumes, from which environment variables can be read
  */
 record VolumeNames(Set<String> names, Set<String> blocks, Set<String> images, Set<String> emptyDirs) {
   VolumeNames {

@@ -39,7 +39,7 @@ final class Volumes {
 
   private Volumes() {}
 
-  /** Answers what containers may mount. */
+  /** Checks the volumes, and returns the valid ones, which containers may mount. */
   static VolumeNames check(ListField<VolumeField> volumes, boolean ofPod) {
     var names = new HashSet<String>();
     var blocks = new HashSet<String>();

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 
 /** Validates disruption budgets, priority classes, runtime classes and leases. */
 final class Budgets {
-  /** What users may give; above it is the system's. */
+  /** The highest priority of a user-defined class. */
   private static final int PRIORITY_MAX = 1_000_000_000;
 
   /** Kubernetes' own priority classes, which may be created again without changes. */

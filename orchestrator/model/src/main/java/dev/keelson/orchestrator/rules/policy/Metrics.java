@@ -29,7 +29,9 @@ final class Metrics {
 
   private Metrics() {}
 
-  /** @param needsGroup only ReplicationControllers can be scaled in the core group */
+  /**
+   * @param needsGroup whether the core group is refused; its only scalable kind is ReplicationController
+   */
   static void reference(CrossVersionObjectReferenceField target, boolean needsGroup) {
     Stream.of(target.kind(), target.name()).forEach(name -> pathSegment(name, ""));
     var version = target.apiVersion();
@@ -51,7 +53,7 @@ final class Metrics {
     }
   }
 
-  /** Of several sources, only the first is checked. */
+  /** Checks a metric. If it has several sources, only the first one's content is checked. */
   static void check(MetricSpecField metric) {
     var type = metric.type();
     if (type.blank()) {

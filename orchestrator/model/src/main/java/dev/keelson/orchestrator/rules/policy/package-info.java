@@ -1,7 +1,8 @@
 /**
  * Validation of autoscalers, disruption budgets, priority classes, runtime classes and leases.
  *
- * <p>Enter at {@link dev.keelson.orchestrator.rules.policy.PolicyRules}. No state.
+ * <p>Start at {@link dev.keelson.orchestrator.rules.policy.PolicyRules}. It is stateless, and runs on the caller's
+ * thread.
  *
  * <p>Must not know: the kinds of other packages.
  */

@@ -31,7 +31,7 @@ final class Claims {
     }
     var left = spec.view().copy();
     var right = before.view().copy();
-    // The controller binds the claim, and gives a class to one that was made before there was a default.
+    // The controller binds the claim, and gives a class to one that was created before there was a default.
     var settable = contradictsAnnotation(claim, old) ? Stream.of(before.volumeName())
         : Stream.of(before.volumeName(), before.storageClassName());
     settable.filter(field -> spec.legacyRules() ? field.blank() : !field.present())

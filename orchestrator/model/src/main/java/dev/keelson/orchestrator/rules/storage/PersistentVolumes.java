@@ -58,7 +58,7 @@ final class PersistentVolumes {
     }
   }
 
-  /** Every other field of the spec is a source. */
+  /** Returns a copy of the spec with only its volume sources. */
   private static PersistentVolumeSpec sources(PersistentVolumeSpecField spec) {
     return spec.view().copy().removeCapacity().removeAccessModes().removeClaimRef()
         .removePersistentVolumeReclaimPolicy().removeStorageClassName().removeMountOptions().removeVolumeMode()

@@ -54,7 +54,7 @@ final class StorageClasses {
     }
   }
 
-  /** Also the driver of a VolumeAttributesClass. */
+  /** Checks a provisioner, or the driver of a VolumeAttributesClass. */
   static void provisioner(FieldValue provisioner) {
     Values.required(provisioner,
         name -> Values.qualifiedName(name.with(TextNode.valueOf(name.text().toLowerCase(Locale.ROOT)))));

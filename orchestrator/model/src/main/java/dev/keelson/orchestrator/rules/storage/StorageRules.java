@@ -41,7 +41,7 @@ public final class StorageRules {
 
   private StorageRules() {}
 
-  /** The spec of a claim template, as in a StatefulSet. */
+  /** Checks the spec of a StatefulSet's claim template. */
   public static void claimTemplate(PersistentVolumeClaimField template) {
     VolumeClaims.check(template);
   }

@@ -40,7 +40,7 @@ final class VolumeAttributes {
     StorageClasses.forbidUpdates(old, attributes.driverName(), attributes.parameters());
   }
 
-  /** A class can be taken back only as long as none was applied. */
+  /** Allows removing the class only while none has been applied. */
   static void ofChangedClaim(PersistentVolumeClaimField claim, PersistentVolumeClaimField old) {
     var name = claim.spec().volumeAttributesClassName();
     if (name.blank() && !name.node().equals(old.spec().volumeAttributesClassName().node())

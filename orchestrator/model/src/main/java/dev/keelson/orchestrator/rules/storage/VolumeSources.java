@@ -68,7 +68,7 @@ final class VolumeSources {
     }
   }
 
-  /** As in a pod, but references need a namespace, and iSCSI has errors of its own. */
+  /** Checks an in-tree source as in a pod, but references need a namespace, and iSCSI has errors of its own. */
   private static void inTree(PersistentVolumeSpecField spec, FieldValue source, String volumeName) {
     if (source instanceof ISCSIPersistentVolumeSourceField) {
       var iscsi = ISCSIVolumeSourceField.of(source);

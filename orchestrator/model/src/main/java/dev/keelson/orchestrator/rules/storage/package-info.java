@@ -1,7 +1,8 @@
 /**
  * Validation of storage: volumes, claims, classes and drivers.
  *
- * <p>Enter at {@link dev.keelson.orchestrator.rules.storage.StorageRules}. No state.
+ * <p>Start at {@link dev.keelson.orchestrator.rules.storage.StorageRules}. It is stateless, and runs on the caller's
+ * thread.
  *
  * <p>Must not know: the kinds of other packages.
  */

@@ -12,7 +12,7 @@ import java.util.List;
 
 /** Validates cron jobs. */
 final class CronJobs {
-  /** A job's name has a time behind it, and has to be a label. */
+  /** A Job's name is this name plus a timestamp, and must fit a DNS label. */
   private static final int NAME_CHARACTERS_MAX = 52;
 
   private CronJobs() {}
@@ -63,7 +63,7 @@ final class CronJobs {
     }
   }
 
-  /** {@code UTC}, {@code GMT}. */
+  /** Whether the name is that of a fixed zone, such as {@code UTC} or {@code GMT}. */
   private static boolean isFixed(String name) {
     try {
       return name.chars().allMatch(Character::isLetter) && !ZoneId.of(name).getId().isEmpty();

@@ -41,7 +41,7 @@ final class Indexes {
     return OptionalLong.empty();
   }
 
-  /** Up to the first interval that cannot be read. */
+  /** Returns the intervals before the first malformed one. */
   private static Deque<Interval> readable(String text, long completions) {
     var intervals = new ArrayDeque<Interval>();
     for (var part : parts(text)) {

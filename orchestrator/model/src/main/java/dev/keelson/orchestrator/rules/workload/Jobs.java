@@ -41,7 +41,7 @@ final class Jobs {
     generated(job, job);
   }
 
-  /** The template has the labels that the server generates, and the selector asks for no others. */
+  /** Checks that the template has the generated labels, and that the selector requires no others. */
   private static void generated(JobField job, JobField old) {
     var spec = job.spec();
     if (job.legacyRules() || spec.manualSelector().flag() || !spec.selector().present()) {
@@ -78,7 +78,7 @@ final class Jobs {
     Templates.matched(spec.selector(), spec.template());
   }
 
-  /** Of a job, or of the template of a cron job, which has no selector yet. */
+  /** Checks the spec of a Job, or of a CronJob's template, which has no selector yet. */
   static void spec(JobSpecField spec) {
     List.of(spec.parallelism(), spec.completions(), spec.activeDeadlineSeconds(), spec.backoffLimit(),
         spec.ttlSecondsAfterFinished(), spec.backoffLimitPerIndex(), spec.maxFailedIndexes())
@@ -204,7 +204,7 @@ final class Jobs {
     return copy.json();
   }
 
-  /** Until a suspended job starts, where its pods may go is still open. Returns a copy without those fields. */
+  /** Returns a copy without the scheduling fields, which are mutable until a suspended Job starts. */
   private static PodTemplateSpec closed(PodTemplateSpec template) {
     if (!template.isPresent()) {
       return template;

@@ -13,7 +13,7 @@ final class SuccessPolicies {
 
   private SuccessPolicies() {}
 
-  /** @param job the spec of one; a policy of a job without indexes is refused elsewhere */
+  /** Ignores a non-indexed Job, whose policy {@link Jobs} rejects. */
   static void check(JobSpecField job) {
     if (!job.successPolicy().present() || !job.completionMode().is("Indexed")) {
       return;
@@ -48,7 +48,7 @@ final class SuccessPolicies {
     }
   }
 
-  /** How many they are; none when they cannot be read. */
+  /** Returns the number of indexes, or 0 if they are malformed. */
   private static long named(FieldValue indexes, long completions) {
     if (indexes.text().length() > INDEXES_CHARACTERS_MAX) {
       indexes.tooLong(INDEXES_CHARACTERS_MAX);

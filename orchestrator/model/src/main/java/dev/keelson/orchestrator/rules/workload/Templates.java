@@ -36,7 +36,7 @@ final class Templates {
     }
   }
 
-  /** Of Deployments and ReplicaSets, whose template is only checked if the selector is valid. */
+  /** Checks a Deployment's or ReplicaSet's selector and, only if that is valid, its template. */
   static void replicated(LabelSelectorField selector, PodTemplateSpecField template) {
     selector(selector, "deployment");
     if (LabelSelectors.isValid(selector)) {
@@ -54,13 +54,12 @@ final class Templates {
     }
   }
 
-  /** For pods that run without an end. */
+  /** Checks the template of long-running pods. */
   static void serving(PodTemplateSpecField template, String kind) {
     PodSpecs.template(template);
     restartsAlways(template, kind);
   }
 
-  /** Requires restartPolicy Always. */
   static void restartsAlways(PodTemplateSpecField template, String kind) {
     var policy = template.spec().restartPolicy();
     if (!policy.is("Always")) {

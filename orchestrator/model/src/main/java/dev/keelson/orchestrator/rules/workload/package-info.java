@@ -1,7 +1,8 @@
 /**
  * Validation of workloads: deployments, sets, jobs.
  *
- * <p>Enter at {@link dev.keelson.orchestrator.rules.workload.WorkloadRules}. No state.
+ * <p>Start at {@link dev.keelson.orchestrator.rules.workload.WorkloadRules}. It is stateless, and runs on the caller's
+ * thread.
  *
  * <p>Must not know: the content of a pod template, which is in {@link dev.keelson.orchestrator.rules.pod.PodSpecs}.
  */

@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 
 /**
  * Creates frozen trees. A part that equals one of a recent tree is usually that same instance, so the versions of an
- * object and the pods of a template cost only their differences. Any thread.
+ * object and the pods of a template cost only their differences. Thread-safe.
  */
 public final class FrozenTrees {
   private FrozenTrees() {}

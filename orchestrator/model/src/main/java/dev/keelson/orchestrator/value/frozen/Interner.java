@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Each hash has two slots. New values take the second and move to the first when they are found, so that the many
  * values that occur once, such as UIDs, do not displace the common ones.
  *
- * <p>Any thread, without locks: a race can only lose a value. Values must have only final fields, which makes them safe
+ * <p>Thread-safe without locks: a race can only lose a value. Values must have only final fields, which makes them safe
  * to publish this way.
  */
 final class Interner<T> {
@@ -51,7 +51,6 @@ final class Interner<T> {
     return null;
   }
 
-  /** Returns the value. */
   T add(int hash, T value) {
     slots[first(hash) + 1] = new Slot<>(value, hash);
     return value;

@@ -11,8 +11,8 @@ import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Walks through a JSON text, and skips its values or reads them as frozen trees. Invalid JSON throws an {@link
- * IllegalArgumentException} that quotes nothing of the text. Owned by one thread.
+ * Walks through a JSON text, and skips its values or reads them as frozen trees. Invalid JSON throws an
+ * {@link IllegalArgumentException} that quotes nothing of the text. One parsing call uses an instance.
  *
  * <p>Jackson's parser does not suit the watch cache: it copies its table of member names for each text that has a new
  * one, and every running pod has one in its managedFields.
@@ -80,7 +80,7 @@ public final class JsonCursor {
     };
   }
 
-  /** Only checks the next value. */
+  /** Checks the next value's syntax without building it. */
   public void skipValue() {
     switch (peek()) {
       case '{' -> {
@@ -119,7 +119,7 @@ public final class JsonCursor {
     int start = at;
     int created = builder.created();
     var tree = json[at] == '{' ? object() : array();
-    if (builder.created() == created) { // it has occurred before, and so it may again
+    if (builder.created() == created) { // all its parts were known, so it is likely to recur
       known.add(start, at, tree);
     }
     return tree;
@@ -183,7 +183,7 @@ public final class JsonCursor {
     return value;
   }
 
-  /** Of the class that Jackson would choose, because nodes of different classes are not equal. */
+  /** Reads a number as the node class that Jackson would choose, because nodes of different classes are not equal. */
   private JsonNode number() {
     int start = at;
     var _ = take('-');

@@ -6,12 +6,12 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Recognizes objects and arrays in one JSON text by their bytes, which is much faster than parsing them. Such a value
- * ends by itself, so a text that continues with the bytes of a known one contains that value. Owned by one thread.
+ * Recognizes objects and arrays in one JSON text by their bytes, which is much faster than parsing them. These values
+ * are self-delimiting, so matching bytes mean the same value. One parsing call uses an instance.
  */
 final class KnownParts {
   private static final Interner<Part> PARTS = new Interner<>(10);
-  /** A part is looked up by so many of its first bytes. */
+  /** The length of the prefix by which a part is looked up. */
   private static final int BYTES_MIN = 6 * Long.BYTES;
   private static final int BYTES_MAX = 4 << 10;
 

@@ -13,7 +13,7 @@ final class MemberNames {
   private final Map<String, Integer> positions;
   private final boolean hasDuplicates;
 
-  /** Takes over the array. */
+  /** Keeps the array without copying it. */
   MemberNames(String[] names) {
     this.names = names;
     this.hashes = new int[names.length];

@@ -17,7 +17,7 @@ final class Members extends AbstractMap<String, JsonNode> {
   private final MemberNames names;
   private final JsonNode[] values;
 
-  /** Takes over the array. */
+  /** Keeps the array without copying it. */
   Members(MemberNames names, JsonNode[] values) {
     this.names = names;
     this.values = values;

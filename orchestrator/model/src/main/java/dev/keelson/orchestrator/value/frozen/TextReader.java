@@ -6,7 +6,7 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 
-/** Reads the strings of one JSON text as shared nodes. Owned by one thread. */
+/** Reads the strings of one JSON text as shared nodes. One parsing call uses an instance. */
 final class TextReader {
   private static final Interner<TextNode> TEXTS = new Interner<>(13);
 
@@ -60,7 +60,10 @@ final class TextReader {
     return text(false);
   }
 
-  /** The same as a member name: usually interned, like the schema's names, which makes comparing them cheap. */
+  /**
+   * Returns the last string as a member name. It is usually interned, like the schema's names, which makes comparing
+   * them cheap.
+   */
   String name() {
     return text(true).textValue();
   }
@@ -69,7 +72,7 @@ final class TextReader {
     if (hasEscapes || !isAscii) {
       return shared(decoded());
     }
-    int hash = 0; // that of the String
+    int hash = 0; // equals String.hashCode
     for (int at = start; at < end; at++) {
       hash = 31 * hash + json[at];
     }

@@ -6,7 +6,7 @@ import java.util.Arrays;
 
 /**
  * Builds frozen trees from the leaves up. The parts of unfinished containers are on a stack, and a container is only
- * allocated if there is none with the same parts. Owned by one thread.
+ * allocated if there is none with the same parts. One parsing or freezing call uses an instance.
  */
 final class TreeBuilder {
   private static final Interner<JsonNode> CONTAINERS = new Interner<>(13);
@@ -15,7 +15,7 @@ final class TreeBuilder {
   private String[] names = new String[32];
   private JsonNode[] values = new JsonNode[32];
   private int top;
-  /** Where the parts of the container begin that is being finished. */
+  /** The stack index of the first part of the container being finished. */
   private int base;
   private int created;
 

@@ -35,7 +35,7 @@ public record Audit(List<String> lost, String problem, String reread, long round
     return new Audit(lost, problem, reread, round, cause, isOutdated);
   }
 
-  /** Words the {@link #problem}. The cause is empty if the snapshots are only missing. */
+  /** Builds the text of a {@link #problem}. The cause is empty if the snapshots are only missing. */
   public static String describe(String volume, List<Copy> lost, String cause) {
     var first = lost.getFirst();
     return "snapshot " + first.snapshot() + " of " + first.time()

@@ -9,7 +9,7 @@ import java.util.function.UnaryOperator;
 /**
  * The backups of a volume, and what is needed to create its claim again.
  *
- * @param labels of the claim
+ * @param labels the claim's labels
  * @param copies newest first, in the order in which they were added; their times come from clocks that may be wrong
  * @param audits by {@link Copy#base}, for the repositories that have a copy
  * @param predecessors the other volumes whose backups had been restored into this one before its newest backup

@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
  * @param node the node that wrote it
  * @param bytes the capacity of the volume at that time
  * @param pinned whether it belongs to a named backup, which retention keeps
- * @param revision of the store just before the copy was catalogued; 0 if it is unknown
- * @param usedBytes the size of its files; null if the agent or server was of 0.2.0
+ * @param revision the store's revision just before the copy was catalogued; 0 if it is unknown
+ * @param usedBytes the size of its files; null if the agent or server ran release 0.2.0
  * @param mount see {@link Handling#mount}
  */
 public record Copy(String snapshot, String time, String base, String server, String node, long bytes, boolean pinned,

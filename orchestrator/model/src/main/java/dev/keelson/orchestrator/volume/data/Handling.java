@@ -6,10 +6,11 @@ import java.util.List;
  * How a job treats the repository of a volume. Agents of earlier releases ignore it.
  *
  * @param kept catalogued snapshots that must stay
- * @param attempt marks the snapshots of a backup; others with this mark that are not kept are left by killed backups
+ * @param attempt marks the snapshots of a backup; marked snapshots that are not kept are leftovers of killed backups
  * @param read the part of the data to read, as {@code N/TOTAL} with at most 256 parts; empty for none
  * @param repair whether a check may repair the repository
- * @param elsewhere catalogued under another location, which may have been this repository's; they must stay too
+ * @param elsewhere snapshots catalogued under another location, which may have been this repository's; they must stay
+ *     too
  * @param mount the mount point of the directory of repositories on a node that has written there; empty if that
  *     directory was on the root's or the volumes' file system
  */

@@ -18,7 +18,7 @@ public record Job(String id, Kind kind, String transfer, List<Item> items, Repos
     FORGET,
     /** Finds out which snapshots can be restored. Its result is a {@link Verdict} in JSON. */
     CHECK,
-    /** The same, by restoring one snapshot into a temporary directory. */
+    /** Checks one snapshot by restoring it into a temporary directory. */
     REHEARSE,
     /** Fills a staging directory from a snapshot. */
     RESTORE,

@@ -10,10 +10,10 @@ public final class LocalStorage {
   /** The parameter of a StorageClass whose volumes cannot exceed their size. */
   public static final String ENFORCE_SIZE = "enforceSize";
 
-  /** On the volumes of such a class. */
+  /** The annotation on the volumes of a class with {@link #ENFORCE_SIZE}. */
   public static final String ENFORCED_SIZE = "keelson.dev/enforced-size";
 
-  /** On a node: {@code BYTES KUBELET-VERSION}. */
+  /** A node's annotation with the space for new volumes: {@code BYTES KUBELET-VERSION}. */
   public static final String ROOM = "keelson.dev/volume-room";
 
   private static final long MIB = 1 << 20;

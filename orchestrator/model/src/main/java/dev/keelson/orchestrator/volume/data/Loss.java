@@ -5,7 +5,7 @@ import java.util.List;
 /**
  * What a failed restore has found in the repository. Agents of 0.2.0 report none.
  *
- * @param snapshots those of the job that cannot be restored
+ * @param snapshots the job's snapshots that cannot be restored
  * @param problem see {@link Verdict#problem}; empty if the snapshots are only missing
  * @param reread see {@link Verdict#reread}
  */

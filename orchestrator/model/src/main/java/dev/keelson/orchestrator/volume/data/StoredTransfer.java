@@ -7,10 +7,10 @@ import java.util.List;
 
 /**
  * The JSON of a {@link Transfer}, which servers and agents of 0.2.0 read and write too. They drop {@code path}, and
- * take an annotation of the kind ADOPT for none, so that they leave its copies alone.
+ * ignore an annotation of the kind ADOPT, so that they leave its copies alone.
  *
- * @param path of {@link Transfer.Prepared}
- * @param setAside of {@link Transfer.Adopt}
+ * @param path see {@link Transfer.Prepared}
+ * @param setAside see {@link Transfer.Adopt}
  */
 record StoredTransfer(String id, Kind kind, Phase phase, String source, String target, String origin,
     List<String> snapshots, boolean newClaim, String version, String message, boolean waiting, String path,

@@ -20,11 +20,11 @@ public record Transfer(String id, Work work, String source, String target, Strin
   /** Where the data comes from. */
   public sealed interface Work {}
 
-  /** From the source. */
+  /** Copies the data from the source node. */
   public record Move() implements Work {}
 
   /**
-   * From a backup.
+   * Restores the data from a backup.
    *
    * @param origin the PersistentVolume whose repository is read
    * @param snapshots the candidates, best first; from STOPPING on, the one that was restored
@@ -32,7 +32,7 @@ public record Transfer(String id, Work work, String source, String target, Strin
   public record Restore(String origin, List<String> snapshots) implements Work {}
 
   /**
-   * From a copy that is on the target already.
+   * Uses a copy that is already on the target node.
    *
    * @param setAside the name of its directory among those that were set aside; empty if it is in its usual place
    */
@@ -44,7 +44,7 @@ public record Transfer(String id, Work work, String source, String target, Strin
   /** The work of the phase is not done yet. Its progress may be empty. */
   public record Working(String progress) implements Status {}
 
-  /** The work of the phase is done, and only the other volumes of the pods are missing. */
+  /** The work of the phase is done, and the transfer waits for the pods' other volumes. */
   public record Waiting() implements Status {}
 
   /** The new copy is durable and gets this path. Another volume of the pods decides whether it is committed. */
@@ -72,7 +72,7 @@ public record Transfer(String id, Work work, String source, String target, Strin
     return of(volume).filter(transfer -> !transfer.isFinished());
   }
 
-  /** Empty if the annotation is malformed: one edited volume must not stop a scheduler or an agent. */
+  /** Returns empty if the annotation is malformed: one edited volume must not stop a scheduler or an agent. */
   public static Optional<Transfer> parse(String annotation) {
     try {
       return annotation.isEmpty() ? Optional.empty()
@@ -128,7 +128,7 @@ public record Transfer(String id, Work work, String source, String target, Strin
     };
   }
 
-  /** At the beginning of a phase. */
+  /** Returns the transfer at the start of another phase. */
   public Transfer in(Phase next) {
     return in(next, new Working(""));
   }

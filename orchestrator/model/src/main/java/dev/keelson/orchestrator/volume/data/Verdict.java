@@ -5,7 +5,7 @@ import java.util.List;
 /**
  * The result of a job that has checked or rehearsed the snapshots of a volume.
  *
- * @param intact those of the job's snapshots that can be restored
+ * @param intact the job's snapshots that can be restored
  * @param problem what is wrong with the repository, with the remedy; empty if nothing is
  * @param reread the part of the data that has a corrupt file, as in {@link Handling#read}; later jobs must read it
  *     again, because a backup would otherwise refer to that file
