@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * Replaces the CAs of the cluster, of the store's peers and of the front proxy. {@code NAME.crt} has the CA that signs
+ * Replaces the CAs of the cluster, of the store's peers and of the front proxy. {@code NAME.crt} lists the signing CA
  * first, and then the other trusted one. The old CA certifies the new one ({@code NAME-cross.crt}), so that clients and
  * servers that know only the old one accept what the new one signs.
  */
@@ -39,7 +39,7 @@ public record AuthorityRotation(Issuer issuer, InstantSource clock) implements K
       }
       var next = issuer.authority(PkiDirectory.authorityName(name) + "@" + clock.instant().getEpochSecond(),
           PkiLimits.AUTHORITY_LIFETIME);
-      // Also what stays, because servers may have different CAs for the front proxy until now.
+      // Writes the unchanged key too, because servers may have had different front proxy CAs until now.
       changes.put(name + ".key", files.getOrDefault(name + ".key", ""));
       changes.put(name + ".crt", pem(current.chain().stream(), next.certificate()));
       put(changes, name + "-next", Keys.pem(next.key()), Certificates.pem(next.chain()));

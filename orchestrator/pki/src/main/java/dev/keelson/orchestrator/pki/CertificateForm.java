@@ -35,14 +35,13 @@ public record CertificateForm(
         Set.of(Usage.DIGITAL_SIGNATURE, Usage.KEY_ENCIPHERMENT, Usage.SERVER_AUTH), PkiLimits.LIFETIME);
   }
 
-  /** Members of the store call each other: each is server and client. */
+  /** Returns the form for a store member, which is both server and client to its peers. */
   static CertificateForm peer(String commonName, ServingNames names) {
     return new CertificateForm(commonName, List.of(), names, Others.NONE,
         Set.of(Usage.DIGITAL_SIGNATURE, Usage.KEY_ENCIPHERMENT, Usage.SERVER_AUTH, Usage.CLIENT_AUTH),
         PkiLimits.LIFETIME);
   }
 
-  /** For a user with groups. */
   public static CertificateForm client(String user, List<String> groups, Duration lifetime) {
     return new CertificateForm(user, groups, NAMELESS, Others.NONE,
         Set.of(Usage.DIGITAL_SIGNATURE, Usage.KEY_ENCIPHERMENT, Usage.CLIENT_AUTH), lifetime);

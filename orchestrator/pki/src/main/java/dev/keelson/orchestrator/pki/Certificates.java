@@ -23,12 +23,12 @@ public final class Certificates {
 
   private Certificates() {}
 
-  /** All certificates of a PEM file, at least one; the error names the file. */
+  /** Reads all certificates of a PEM file, at least one; the error names the file. */
   public static List<X509Certificate> read(Path file) throws IOException {
     return parse(PemText.read(file));
   }
 
-  /** All certificates, at least one. */
+  /** Parses all certificates, and fails if there is none. */
   public static List<X509Certificate> parse(PemText pem) throws IOException {
     var certificates = parse(pem.blocks(), pem.name());
     if (certificates.isEmpty()) {
@@ -37,7 +37,7 @@ public final class Certificates {
     return certificates;
   }
 
-  /** All certificates of a text, which may have none; the error names the source. */
+  /** Parses all certificates of a text, which may have none; the error names the source. */
   public static List<X509Certificate> parse(String text, String source) throws IOException {
     var certificates = new ArrayList<X509Certificate>();
     for (var block : Pem.blocks(text)) {
@@ -57,7 +57,6 @@ public final class Certificates {
     }
   }
 
-  /** One after the other. */
   public static String pem(Collection<X509Certificate> certificates) {
     var text = new StringBuilder();
     for (var certificate : certificates) {
@@ -74,7 +73,7 @@ public final class Certificates {
     }
   }
 
-  /** Whether that CA has signed the certificate itself. */
+  /** Whether the CA has signed the certificate directly. */
   public static boolean isSignedBy(X509Certificate certificate, X509Certificate authority) {
     try {
       certificate.verify(authority.getPublicKey());
@@ -88,7 +87,7 @@ public final class Certificates {
     return certificate.getNotAfter().toInstant().isAfter(when);
   }
 
-  /** What a serving certificate is good for. */
+  /** Returns the certificate's DNS names and IP addresses. */
   static ServingNames names(X509Certificate certificate) throws IOException {
     Set<String> hosts = new TreeSet<>();
     var addresses = new ArrayList<InetAddress>();

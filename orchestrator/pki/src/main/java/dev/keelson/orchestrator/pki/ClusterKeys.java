@@ -8,11 +8,11 @@ import java.util.stream.Stream;
 /**
  * All keys and certificates of an API server.
  *
- * @param serving what clients are shown
- * @param rootAuthorities by which clients know the server: the ConfigMap {@code kube-root-ca.crt}, kubeconfig files
- * @param clientAuthorities whose certificates name users
- * @param frontProxy by which servers of parts of the API know this one, and believe it who calls
- * @param signer the authority that signs for others; empty where the operator keeps its key elsewhere
+ * @param serving the certificate presented to clients
+ * @param rootAuthorities the CAs that verify the server, for {@code kube-root-ca.crt} and kubeconfig files
+ * @param clientAuthorities the CAs of client certificates
+ * @param signer the CA that signs certificate requests; empty if the operator keeps its key elsewhere
+ * @param frontProxy the credentials for aggregated API servers, which trust the user that this server names
  */
 public record ClusterKeys(
     Identity serving,
@@ -22,15 +22,15 @@ public record ClusterKeys(
     FrontProxy frontProxy,
     TokenKeys tokens) {
   /**
-   * Has its own authority. Otherwise everybody with a certificate of the cluster's CA could claim to be another user.
+   * The front proxy's keys. It has its own CA, or any holder of a cluster certificate could impersonate users.
    *
-   * @param identity what this server shows
-   * @param authorities by which others verify that
-   * @param callerAuthorities whose certificates may name the user of a request to this server; empty for none
+   * @param identity the client certificate that this server presents
+   * @param authorities the CAs with which other servers verify that certificate
+   * @param callerAuthorities the CAs of proxies that may name the user of a request to this server; empty for none
    */
   public record FrontProxy(
       Identity identity, List<X509Certificate> authorities, List<X509Certificate> callerAuthorities) {
-    /** The common name in certificates that are made here. */
+    /** The common name in certificates that Keelson generates. */
     public static final String NAME = "front-proxy-client";
 
     public FrontProxy {
@@ -44,7 +44,7 @@ public record ClusterKeys(
     clientAuthorities = List.copyOf(clientAuthorities);
   }
 
-  /** Those that clients are told of, so that they choose a certificate that counts here. */
+  /** Returns the CAs that the TLS handshake offers to clients, so that they choose an accepted certificate. */
   public List<X509Certificate> callerAuthorities() {
     return Stream.concat(clientAuthorities.stream(), frontProxy.callerAuthorities().stream()).distinct().toList();
   }

@@ -8,17 +8,17 @@ import java.util.Optional;
 import java.util.random.RandomGenerator;
 
 /**
- * Encrypts what only the servers of a cluster may read in its store, with the private key of the cluster's CA. During
- * a rotation, servers have two such keys.
+ * Encrypts what only the servers of a cluster may read in its store, with the private key of the cluster's CA. During a
+ * rotation, servers have two such keys.
  *
- * @param boxes the one of the CA that signs first; none if the CA's key is kept elsewhere
+ * @param boxes one for each CA key, the signing CA's first; empty if the CA's key is kept elsewhere
  */
 public record ClusterSeal(List<SealedBox> boxes) {
   public ClusterSeal {
     boxes = List.copyOf(boxes);
   }
 
-  /** With the keys among these {@link SharedKeyFiles}. */
+  /** Creates a seal from the CA keys among these {@link SharedKeyFiles}. */
   public static ClusterSeal of(Map<String, String> files, String purpose) throws IOException {
     var boxes = new ArrayList<SealedBox>();
     for (var name : List.of("ca.key", "ca-next.key", "ca-previous.key")) {
@@ -30,12 +30,12 @@ public record ClusterSeal(List<SealedBox> boxes) {
     return new ClusterSeal(boxes);
   }
 
-  /** One text for each key, so that a server that has only one of them can read it. */
+  /** Encrypts once for each key, so that a server that has only one of them can read it. */
   public List<String> seal(byte[] plain, RandomGenerator random) {
     return boxes.stream().map(box -> box.seal(plain, random)).toList();
   }
 
-  /** Empty if none of the texts was sealed with one of these keys. */
+  /** Returns empty if none of the texts was sealed with one of these keys. */
   public Optional<byte[]> open(List<String> texts) {
     return boxes.stream().flatMap(box -> texts.stream().flatMap(text -> box.open(text).stream())).findFirst();
   }

@@ -10,8 +10,8 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 
 /**
- * Lets only one server at a time change a directory, within this process and across processes. The lock ends with its
- * owner.
+ * Lets only one server at a time change a directory, within this process and across processes. The lock is released if
+ * its process dies.
  */
 record DirectoryLock(FileChannel channel) implements AutoCloseable {
   /** Waits for the lock, up to a limit. */
@@ -33,7 +33,7 @@ record DirectoryLock(FileChannel channel) implements AutoCloseable {
     }
   }
 
-  /** Certificates are for all, whatever the umask; keys have their own permissions. */
+  /** Creates world-readable directories, whatever the umask. Keys have their own permissions. */
   private static void make(Path directory) throws IOException {
     if (!Files.isDirectory(directory)) {
       var parent = directory.toAbsolutePath().getParent();

@@ -57,12 +57,12 @@ public record EncryptionKeys(List<Provider> providers) {
     providers = List.copyOf(providers);
   }
 
-  /** For a new cluster. */
+  /** Returns the first key of a new cluster. */
   public static EncryptionKeys first(SecureRandom random) {
     return NONE.withNewKey(random).writingWithNewest();
   }
 
-  /** Empty if someone else has written or edited the text. */
+  /** Returns empty if someone else has written or edited the text. */
   public static Optional<EncryptionKeys> parse(String text) {
     if (text.isEmpty()) {
       return Optional.of(NONE);
@@ -93,12 +93,12 @@ public record EncryptionKeys(List<Provider> providers) {
     return new EncryptionKeys(Stream.concat(providers.stream(), Stream.of(key)).toList());
   }
 
-  /** The second step. */
+  /** The second step of a rotation: servers write with the new key. */
   public EncryptionKeys writingWithNewest() {
     return new EncryptionKeys(Stream.concat(Stream.of(newest()), providers.stream()).distinct().toList());
   }
 
-  /** The last step. */
+  /** The last step of a rotation: drops the old keys. */
   public EncryptionKeys withoutOldKeys() {
     return new EncryptionKeys(Stream.of(newest(), Provider.IDENTITY).distinct().toList());
   }

@@ -10,14 +10,14 @@ import java.util.stream.Stream;
 /**
  * A private key with its certificate.
  *
- * @param chain its own first
+ * @param chain the certificate chain, leaf first
  */
 public record Identity(PrivateKey key, List<X509Certificate> chain) {
   public Identity {
     chain = List.copyOf(chain);
   }
 
-  /** From two PEM files; the error names what is wrong with them. */
+  /** Reads two PEM files; an error names the file and the problem. */
   public static Identity read(Path certificateFile, Path keyFile) throws IOException {
     var identity = new Identity(Keys.readPrivate(keyFile), Certificates.read(certificateFile));
     if (!Keys.belongTogether(identity.key, identity.certificate().getPublicKey())) {
@@ -30,13 +30,15 @@ public record Identity(PrivateKey key, List<X509Certificate> chain) {
     return chain.getFirst();
   }
 
-  /** The candidates if the first is for this CA's key, otherwise none. */
+  /** Returns the candidates if the first is for this CA's key, otherwise none. */
   static List<X509Certificate> crossCertificates(X509Certificate authority, List<X509Certificate> candidates) {
     return !candidates.isEmpty() && candidates.getFirst().getPublicKey().equals(authority.getPublicKey())
         ? candidates : List.of();
   }
 
-  /** Of a CA: a certificate that it has signed, and those by which its predecessors vouch for it. */
+  /**
+   * Returns the chain for a certificate that this CA has signed: the certificate, then this CA's cross certificates.
+   */
   public List<X509Certificate> chainOf(X509Certificate signed) {
     return Stream.concat(Stream.of(signed), crossCertificates(certificate(), chain.subList(1, chain.size())).stream())
         .toList();

@@ -27,7 +27,7 @@ import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
 import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 
-/** Issues certificates. No state; any thread. */
+/** Issues certificates. Thread-safe. */
 public final class Issuer {
   private final InstantSource clock;
   private final SecureRandom random;
@@ -38,8 +38,8 @@ public final class Issuer {
   }
 
   /**
-   * A new self-signed CA. Nothing renews it, so it must stay valid when a wrong clock is corrected: it starts no later
-   * than {@link PkiLimits#EARLIEST_TIME}, and its lifetime counts from no earlier.
+   * Creates a self-signed CA. Nothing renews it, so it must stay valid when a wrong clock is corrected: it starts no
+   * later than {@link PkiLimits#EARLIEST_TIME}, and its lifetime counts from no earlier.
    */
   Identity authority(String commonName, Duration lifetime) {
     var keys = Keys.elliptic();
@@ -78,7 +78,7 @@ public final class Issuer {
     }
   }
 
-  /** A new key with a certificate for it. */
+  /** Generates a key, and issues a certificate for it. */
   public Identity identity(Identity authority, CertificateForm form) {
     return identity(authority, form, Keys.elliptic());
   }

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  * SHA-256 fingerprints of the public keys that all servers of a cluster must share.
  *
  * @param authorities the cluster's CA and those of {@code --client-ca-file}
- * @param tokenKeys that verify service account tokens
+ * @param tokenKeys the keys that verify service account tokens
  * @param peerAuthorities the CA for members of the store; empty if the operator has configured peer TLS
  */
 public record KeyFingerprints(List<String> authorities, List<String> tokenKeys, List<String> peerAuthorities) {

@@ -10,9 +10,9 @@ import java.util.Optional;
  * @param clientCaFile {@code --client-ca-file}
  * @param tlsCertFile {@code --tls-cert-file}
  * @param tlsPrivateKeyFile {@code --tls-private-key-file}; both or none
- * @param tokenKeyFiles {@code --service-account-key-file}, which may come again
+ * @param tokenKeyFiles {@code --service-account-key-file}, which may be repeated
  * @param tokenSigningKeyFile {@code --service-account-signing-key-file}
- * @param frontProxy for those that name users in headers
+ * @param frontProxy the files for proxies that name users in headers
  */
 public record KeyFlags(
     Optional<Path> clientCaFile,
@@ -24,7 +24,7 @@ public record KeyFlags(
   public static final KeyFlags NONE =
       new KeyFlags(Optional.empty(), Optional.empty(), Optional.empty(), List.of(), Optional.empty());
 
-  /** With keys for front proxies that are made. */
+  /** Creates flags with generated front proxy keys. */
   public KeyFlags(Optional<Path> clientCaFile, Optional<Path> tlsCertFile, Optional<Path> tlsPrivateKeyFile,
       List<Path> tokenKeyFiles, Optional<Path> tokenSigningKeyFile) {
     this(clientCaFile, tlsCertFile, tlsPrivateKeyFile, tokenKeyFiles, tokenSigningKeyFile, FrontProxyFiles.NONE);

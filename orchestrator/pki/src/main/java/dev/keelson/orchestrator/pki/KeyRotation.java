@@ -5,10 +5,10 @@ import java.util.Map;
 
 /**
  * Replaces a key in three steps. Each takes the {@link SharedKeyFiles} and returns the files to change; an empty text
- * deletes a file. The files themselves say how far a rotation is, so a backup or a joining server needs nothing else.
+ * deletes a file. The files themselves record the stage of a rotation, so a backup or a joining server needs nothing
+ * else.
  */
 public interface KeyRotation {
-  /** How far a rotation is. */
   enum Stage {
     /** There is one key. */
     NONE,

@@ -66,7 +66,7 @@ public final class Keys {
     return Pem.block(Pem.PRIVATE_KEY, key.getEncoded());
   }
 
-  /** For a client's own file. Clients take the algorithm from the label, which PKCS #8 lacks. */
+  /** Encodes a key for a kubeconfig. Clients take the algorithm from the label, which PKCS #8 lacks. */
   static String clientPem(Identity identity) {
     return switch (identity.key()) {
       case ECPrivateKey key when identity.certificate().getPublicKey() instanceof ECPublicKey half ->
@@ -81,12 +81,12 @@ public final class Keys {
     return Pem.block(Pem.PUBLIC_KEY, key.getEncoded());
   }
 
-  /** The first private key of a PEM file: PKCS #8, or what OpenSSL wrote before it. */
+  /** Reads the first private key of a PEM file, in PKCS #8, PKCS #1 or SEC 1. */
   public static PrivateKey readPrivate(Path file) throws IOException {
     return parsePrivate(PemText.read(file));
   }
 
-  /** As {@link #readPrivate}; the error names the source. */
+  /** Parses the first private key of a PEM text; the error names the source. */
   public static PrivateKey parsePrivate(String text, String source) throws IOException {
     return parsePrivate(PemText.decode(source, text.getBytes(UTF_8)));
   }
@@ -104,7 +104,7 @@ public final class Keys {
     throw pem.missing("data does not contain a valid RSA or ECDSA private key");
   }
 
-  /** The keys that can verify what was signed: public keys, certificates, and the public half of private keys. */
+  /** Reads all verification keys of a PEM file: public keys, certificates, and the public half of private keys. */
   public static List<PublicKey> readPublic(Path file) throws IOException {
     return parsePublic(PemText.read(file));
   }
@@ -118,7 +118,7 @@ public final class Keys {
         case Pem.PUBLIC_KEY -> keys.add(publicKey(block.der(), source));
         case "RSA PUBLIC KEY", Pem.RSA_PRIVATE_KEY, Pem.EC_PRIVATE_KEY, Pem.PRIVATE_KEY ->
             keys.add(publicKey(OldKeys.subjectPublicKeyInfo(block, source), source));
-        default -> { } // parameters of curves stand in such files as well
+        default -> { } // such files may also have EC parameters
       }
     }
     Certificates.parse(text, source).forEach(certificate -> keys.add(certificate.getPublicKey()));
@@ -143,13 +143,13 @@ public final class Keys {
       try {
         return reading.read(KeyFactory.getInstance(algorithm));
       } catch (GeneralSecurityException _) {
-        // of another kind
+        // Try the next algorithm.
       }
     }
     throw new IOException(source + ": not an RSA, ECDSA or Ed25519 key");
   }
 
-  /** Whether one key is the other's half. */
+  /** Whether the keys form a pair. */
   static boolean belongTogether(PrivateKey priv, PublicKey pub) {
     try {
       var algorithm = switch (priv.getAlgorithm()) {

@@ -23,7 +23,7 @@ import java.util.Optional;
  * Writes a kubeconfig file. The names in it, and their order, are kubeadm's.
  *
  * @param server URL
- * @param authorities by which to know the server
+ * @param authorities the CAs that verify the server
  */
 public record Kubeconfig(String server, List<X509Certificate> authorities, String user, Identity identity) {
   private static final String CLUSTER = "kubernetes";
@@ -63,7 +63,7 @@ public record Kubeconfig(String server, List<X509Certificate> authorities, Strin
         .build();
   }
 
-  /** Empty if it does not exist, or has another format. */
+  /** Returns empty if the file does not exist, or has another format. */
   public static Optional<Kubeconfig> read(Path file) throws IOException {
     if (!Files.exists(file)) {
       return Optional.empty();

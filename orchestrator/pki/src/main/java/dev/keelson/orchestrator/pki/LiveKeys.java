@@ -4,7 +4,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** The keys of a running server, which a rotation replaces. Any thread. */
+/** The keys of a running server, which a rotation replaces. Thread-safe. */
 public final class LiveKeys implements Supplier<ClusterKeys> {
   private volatile ClusterKeys keys;
 
@@ -24,7 +24,7 @@ public final class LiveKeys implements Supplier<ClusterKeys> {
   }
 
   /** A value that is computed now, and again at its first use after the keys were replaced. */
-  @SuppressWarnings("ReferenceEquality") // every request asks, and comparing all certificates would be slow
+  @SuppressWarnings("ReferenceEquality") // this runs for every request, and equals would be slow
   public <T> Supplier<T> derive(Function<ClusterKeys, T> function) {
     var first = keys;
     var known = new AtomicReference<>(new Derived<>(first, function.apply(first)));

@@ -9,7 +9,7 @@ import org.bouncycastle.crypto.macs.Poly1305;
 import org.bouncycastle.crypto.params.KeyParameter;
 import org.bouncycastle.crypto.params.ParametersWithIV;
 
-/** NaCl's secretbox: XSalsa20 and Poly1305. A box is the nonce, the tag and the ciphertext. Any thread. */
+/** NaCl's secretbox: XSalsa20 and Poly1305. A box is the nonce, the tag and the ciphertext. Thread-safe. */
 public final class NaclSecretBox {
   public static final int KEY_BYTES = 32;
 
@@ -35,7 +35,7 @@ public final class NaclSecretBox {
     return box;
   }
 
-  /** Empty if the box was changed, or sealed with another key. */
+  /** Returns empty if the box was changed, or sealed with another key. */
   public Optional<byte[]> open(byte[] box) {
     if (box.length < HEAD_BYTES) {
       return Optional.empty();

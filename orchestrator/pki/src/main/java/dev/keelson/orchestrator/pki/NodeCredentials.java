@@ -42,18 +42,18 @@ public final class NodeCredentials {
       return pem;
     }
 
-    /** Once the request was granted. */
+    /** Combines the key with the issued certificate chain. */
     public Identity granted(List<X509Certificate> chain) {
       return new Identity(keys.getPrivate(), chain);
     }
   }
 
-  /** To be the client that the node of this name is. */
+  /** Creates a request for the node's client certificate. */
   public static Application apply(String nodeName) {
     return apply(nodeName, new ServingNames(List.of(), List.of()));
   }
 
-  /** To be the node's server, at these names. */
+  /** Creates a request for the node's serving certificate, with these names. */
   public static Application apply(String nodeName, ServingNames names) {
     var keys = Keys.elliptic();
     var subject = new X500NameBuilder(BCStyle.INSTANCE)
@@ -75,7 +75,7 @@ public final class NodeCredentials {
     }
   }
 
-  /** For the node's own server: self-signed, like that of a kubelet without a configured certificate. */
+  /** Creates a self-signed serving certificate, like that of a kubelet without a configured certificate. */
   public static Identity serving(Issuer issuer, String nodeName, ServingNames names, Duration lifetime) {
     var authority = issuer.authority(nodeName + "-ca", lifetime);
     var own = issuer.identity(authority, CertificateForm.server(nodeName, names));
@@ -98,7 +98,7 @@ public final class NodeCredentials {
     AtomicFile.writeSecret(file, Certificates.pem(identity.chain()) + Keys.pem(identity.key()));
   }
 
-  /** The certificates in a text, such as the answer to a request. */
+  /** The certificates in a text, such as an issued chain. */
   public static List<X509Certificate> chain(byte[] pem, String source) throws IOException {
     return Certificates.parse(new String(pem, StandardCharsets.US_ASCII), source);
   }

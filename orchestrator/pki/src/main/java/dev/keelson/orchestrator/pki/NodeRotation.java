@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 /**
  * How a rotation reaches nodes: a server names the keys in an annotation of each Node, and the agent repeats that value
  * in another one when it uses them. The annotation holds no CA, because more users may change a Node than may choose
- * whom it trusts.
+ * the CAs that it trusts.
  */
 public enum NodeRotation {
   AUTHORITIES("keelson.dev/ca"),
@@ -18,7 +18,7 @@ public enum NodeRotation {
   /** GET returns the cluster's CAs in the field {@code authorities}, in PEM, the one that signs first. */
   public static final String AUTHORITIES_PATH = "/keelson/v1/authorities";
 
-  /** What an agent reports whose kubeconfig file is the operator's. */
+  /** The value that an agent reports if the operator manages its kubeconfig file. */
   public static final String UNMANAGED = "unmanaged";
 
   private static final int DIGITS = 16;
@@ -37,12 +37,12 @@ public enum NodeRotation {
     return prefix + "-in-use";
   }
 
-  /** Empty before the first rotation. */
+  /** Returns an empty string before the first rotation. */
   public String wanted(Node node) {
     return node.annotation(wantedAnnotation());
   }
 
-  /** Empty before the first rotation. */
+  /** Returns an empty string before the first rotation. */
   public String used(Node node) {
     return node.annotation(usedAnnotation());
   }

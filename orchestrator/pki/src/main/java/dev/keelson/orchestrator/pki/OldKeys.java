@@ -19,7 +19,7 @@ import org.bouncycastle.openssl.PEMParser;
 final class OldKeys {
   private OldKeys() {}
 
-  /** From PKCS #1 and SEC 1. */
+  /** Converts a PKCS #1 or SEC 1 key to PKCS #8. */
   static byte[] pkcs8(Pem.Block block, String source) throws IOException {
     var usual = Sec1.pkcs8(der(block, source));
     if (usual.isPresent()) {
@@ -32,7 +32,7 @@ final class OldKeys {
     };
   }
 
-  /** The public half of whatever it is. */
+  /** Returns the public key of a block with a public or private key. */
   static byte[] subjectPublicKeyInfo(Pem.Block block, String source) throws IOException {
     return switch (parse(block, source)) {
       case SubjectPublicKeyInfo info -> info.getEncoded();
@@ -66,7 +66,7 @@ final class OldKeys {
     Object read;
     try (var parser = new PEMParser(new StringReader(Pem.block(block.type(), der(block, source))))) {
       read = parser.readObject();
-    } catch (IOException | RuntimeException broken) { // BouncyCastle's, for bytes whose structure is another
+    } catch (IOException | RuntimeException broken) { // BouncyCastle throws unchecked exceptions for malformed ASN.1
       throw new IOException(source + ": not a key: " + broken.getMessage(), broken);
     }
     if (read == null) {

@@ -18,7 +18,7 @@ final class Pem {
 
   /** One block; {@code text} is its base64. */
   record Block(String type, String text) {
-    /** Throws IllegalArgumentException when the text is no base64. */
+    /** Throws IllegalArgumentException when the text is not base64. */
     byte[] der() {
       return Base64.getMimeDecoder().decode(text);
     }

@@ -19,9 +19,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A directory with a cluster's keys, with the layout of kubeadm's {@code /etc/kubernetes/pki}: {@code ca}, {@code
- * apiserver} ({@code .crt} and {@code .key}), {@code sa} ({@code .key} and {@code .pub}). Several servers may share it
- * or have copies: the first one generates missing files, the others read them.
+ * A directory with a cluster's keys, with the layout of kubeadm's {@code /etc/kubernetes/pki}: {@code ca},
+ * {@code apiserver} ({@code .crt} and {@code .key}), {@code sa} ({@code .key} and {@code .pub}). Several servers may
+ * share it or have copies: the first one generates missing files, the others read them. Thread-safe, through a lock on
+ * the directory.
  */
 public final class PkiDirectory {
   private static final String AUTHORITY = "ca";
@@ -44,7 +45,7 @@ public final class PkiDirectory {
   }
 
   /**
-   * Reads, makes and renews. Calling it again renews what is about to expire, and otherwise reads the same.
+   * Reads the keys, generates missing ones, and renews certificates that are about to expire. Idempotent.
    *
    * @throws IOException when a file cannot be read or written; the message names it
    */
@@ -99,7 +100,7 @@ public final class PkiDirectory {
 
   /**
    * Creates the keys for connections between members of the store: {@code ca} and {@code peer}. They need a directory
-   * of their own, with a CA that signs nothing else, because whoever has such a certificate gets all data.
+   * of their own, with a CA that signs nothing else, because such a certificate gives access to all data.
    *
    * @throws IOException also if a copy of the directory lacks the CA's key and a certificate that it would have to sign
    */
@@ -138,7 +139,7 @@ public final class PkiDirectory {
         Stream.concat(callers.stream(), own.authorities().stream()).distinct().toList(), callers);
   }
 
-  /** That of this directory. */
+  /** Returns the front proxy's keys from this directory, generating them if needed. */
   private FrontProxy frontProxy() throws IOException {
     var own = readIssued(FrontProxy.NAME, FRONT_PROXY_AUTHORITY);
     if (own.isPresent() && isKeyElsewhere(FRONT_PROXY_AUTHORITY)) {
@@ -156,7 +157,10 @@ public final class PkiDirectory {
     ensureKubeconfig(file, server, keys, user, Keys::elliptic);
   }
 
-  /** Likewise for a person. The key is RSA, as with kubeadm, because some clients, such as Spark 3, read no other. */
+  /**
+   * Creates a person's kubeconfig if needed. The key is RSA, as with kubeadm, because some clients, such as Spark 3,
+   * read no other.
+   */
   public void ensurePersonalKubeconfig(Path file, String server, ClusterKeys keys, CertificateForm user)
       throws IOException {
     ensureKubeconfig(file, server, keys, user, () -> Keys.rsa(PkiLimits.PERSONAL_KEY_BITS));
@@ -181,7 +185,10 @@ public final class PkiDirectory {
     }
   }
 
-  /** Empty if it is damaged. A file in another directory may hold the operator's other credentials, and is kept. */
+  /**
+   * Returns empty if the file is damaged. A file in another directory may hold the operator's other credentials, and is
+   * kept.
+   */
   private Optional<Kubeconfig> readKubeconfig(Path file) throws IOException {
     var text = TextFile.textIfExists(file);
     boolean isOwn = file.startsWith(directory) || text.isEmpty();
@@ -202,7 +209,7 @@ public final class PkiDirectory {
         : Optional.empty();
   }
 
-  /** Our CA if it has signed the server's certificate; otherwise those that came with the certificate. */
+  /** Returns our CA if it has signed the server's certificate; otherwise those that came with the certificate. */
   private static List<X509Certificate> roots(Identity serving, List<X509Certificate> authorities) {
     var signers = authorities.stream()
         .filter(authority -> Certificates.isSignedBy(serving.chain().getLast(), authority)).toList();
@@ -247,7 +254,7 @@ public final class PkiDirectory {
     return Files.exists(file) ? Certificates.read(file) : List.of();
   }
 
-  /** A start that was cut off leaves a key without its certificate, never the reverse. */
+  /** Whether only the certificate is here. An interrupted start leaves only the key, never only the certificate. */
   private boolean isKeyElsewhere(String file) {
     return Files.exists(directory.resolve(file + ".crt")) && !Files.exists(directory.resolve(file + ".key"));
   }
@@ -268,12 +275,12 @@ public final class PkiDirectory {
         && Certificates.lastsUntil(identity.certificate(), clock.instant().plus(PkiLimits.RENEWAL_BEFORE));
   }
 
-  /** The clock is behind, or was ahead when the certificate was issued. */
+  /** Whether the certificate is not valid yet: the clock is behind, or was ahead when it was issued. */
   private boolean isEarly(Identity identity) {
     return clock.instant().isBefore(identity.certificate().getNotBefore().toInstant());
   }
 
-  /** Empty also when a start was cut off between the two files. */
+  /** Returns empty if either file is missing, as after an interrupted start. */
   private Optional<Identity> read(String name) throws IOException {
     var certificateFile = directory.resolve(name + ".crt");
     var keyFile = directory.resolve(name + ".key");
@@ -282,7 +289,7 @@ public final class PkiDirectory {
         : Optional.empty();
   }
 
-  /** Empty also if a file is damaged, and that CA can issue another certificate. */
+  /** Also returns empty for a damaged file, if the CA's key is here to issue a replacement. */
   private Optional<Identity> readIssued(String name, String authority) throws IOException {
     try {
       return read(name);

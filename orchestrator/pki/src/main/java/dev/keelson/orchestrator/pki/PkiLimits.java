@@ -5,13 +5,13 @@ import java.time.Instant;
 
 /** The validity periods and sizes of keys and certificates. */
 public final class PkiLimits {
-  /** As kubeadm's: replacing an authority means replacing every kubeconfig file. */
+  /** A CA's lifetime, as in kubeadm. It is long because replacing a CA means replacing every kubeconfig file. */
   public static final Duration AUTHORITY_LIFETIME = Duration.ofDays(3650);
 
-  /** As kubeadm's, and what {@code --cluster-signing-duration} gives others. */
+  /** A certificate's lifetime, as in kubeadm, and the default of {@code --cluster-signing-duration}. */
   public static final Duration LIFETIME = Duration.ofDays(365);
 
-  /** A quarter of a year: a server that is restarted with its machine's updates never runs out. */
+  /** How early certificates are renewed. A server that restarts at least once a quarter never has an expired one. */
   public static final Duration RENEWAL_BEFORE = Duration.ofDays(90);
 
   /** A clock before this is certainly wrong: it is the release of Java 25, on which this program runs. */
@@ -23,13 +23,13 @@ public final class PkiLimits {
   /** RFC 5280 permits 20 octets; the first bit stays 0. */
   static final int SERIAL_BITS = 127;
 
-  /** What every OIDC relying party can verify; ES256 tokens some still refuse. */
+  /** The size of the RSA key for tokens. Every OIDC relying party can verify RSA, but some reject ES256. */
   static final int TOKEN_KEY_BITS = 2_048;
 
   /** The size of the RSA key in an administrator's kubeconfig. kubeadm uses the same. */
   static final int PERSONAL_KEY_BITS = 2_048;
 
-  /** Three servers that start at once make some ten keys in less than a second each. */
+  /** Three servers that start at once generate about ten keys, each in under a second. */
   static final Duration LOCK_WAIT_MAX = Duration.ofSeconds(30);
 
   static final Duration LOCK_RETRY = Duration.ofMillis(20);

@@ -49,7 +49,7 @@ public final class SealedBox {
     return Base64.getEncoder().encodeToString(sealed);
   }
 
-  /** Empty if the text was changed, or sealed with another secret or for another purpose. */
+  /** Returns empty if the text was changed, or sealed with another secret or for another purpose. */
   public Optional<byte[]> open(String text) {
     try {
       var sealed = Base64.getDecoder().decode(text);

@@ -15,10 +15,10 @@ final class Sec1 {
   private static final int NUMBER_BYTES = 32;
   private static final int POINT_BYTES = 1 + 2 * NUMBER_BYTES;
 
-  /** A sequence of version 1, the number ... */
+  /** The DER bytes before the private number: a sequence with version 1. */
   private static final byte[] HEAD = HexFormat.of().parseHex("30770201010420");
 
-  /** ... the curve, and the point that is the public half. */
+  /** The DER bytes between the private number and the public point, which name the curve. */
   private static final byte[] CURVE = HexFormat.of().parseHex("a00a06082a8648ce3d030107a144034200");
 
   private static final int BYTES = HEAD.length + NUMBER_BYTES + CURVE.length + POINT_BYTES;
@@ -39,7 +39,7 @@ final class Sec1 {
         .put(info, info.length - POINT_BYTES, POINT_BYTES).array();
   }
 
-  /** The same key in PKCS #8; empty when it is of another curve, or lacks its public half. */
+  /** Converts a key to PKCS #8; empty if it uses another curve, or lacks its public half. */
   static Optional<byte[]> pkcs8(byte[] key) {
     int curve = HEAD.length + NUMBER_BYTES;
     boolean known = key.length == BYTES && Arrays.mismatch(key, HEAD) == HEAD.length

@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 public record ServingNames(Collection<String> hosts, Collection<InetAddress> addresses) {
   private static final Pattern LITERAL = Pattern.compile("[0-9.]+|\\[?[0-9a-fA-F]*:[0-9a-fA-F:.]+\\]?");
 
-  /** How pods call the API server, whatever the cluster's own domain. */
+  /** The names under which pods reach the API server, whatever the cluster's own domain. */
   private static final List<String> KUBERNETES = List.of(
       "kubernetes", "kubernetes.default", "kubernetes.default.svc", "kubernetes.default.svc.cluster.local",
       "localhost");
@@ -27,8 +27,9 @@ public record ServingNames(Collection<String> hosts, Collection<InetAddress> add
   /**
    * The names of an API server.
    *
-   * @param hostName of its machine
-   * @param addresses that it listens on or advertises, and the first of the service range; loopback is added
+   * @param hostName its machine's name
+   * @param addresses the addresses that it listens on or advertises, and the first of the service range; loopback is
+   *     added
    */
   public static ServingNames ofApiServer(String hostName, Collection<InetAddress> addresses) {
     Set<String> hosts = new TreeSet<>(KUBERNETES);
@@ -41,7 +42,7 @@ public record ServingNames(Collection<String> hosts, Collection<InetAddress> add
     return new ServingNames(hosts, all);
   }
 
-  /** Of a member whose peers call it by these hosts, names or addresses. */
+  /** Returns the names of a store member that its peers reach at these host names or addresses. */
   public static ServingNames ofMember(Collection<String> called) throws UnknownHostException {
     Set<String> hosts = new TreeSet<>(Set.of("localhost"));
     SequencedSet<InetAddress> addresses = new LinkedHashSet<>();

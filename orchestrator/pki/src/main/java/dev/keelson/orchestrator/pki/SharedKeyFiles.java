@@ -34,7 +34,7 @@ public final class SharedKeyFiles {
       AUTHORITIES.stream().flatMap(name -> Stream.of("-next.key", "-next.crt", "-previous.key", "-previous.crt",
           "-cross.crt").map(suffix -> name + suffix))).toList();
 
-  /** All of them; a cluster may lack any. */
+  /** All shared files; a cluster may lack any of them. */
   public static final List<String> NAMES = Stream.of(Stream.of("sa.key", "sa.pub", ENCRYPTION),
       AUTHORITIES.stream().flatMap(name -> Stream.of(name + ".key", name + ".crt")), ROTATION.stream())
       .flatMap(names -> names).toList();
@@ -44,7 +44,7 @@ public final class SharedKeyFiles {
 
   private SharedKeyFiles() {}
 
-  /** The files that exist, from one moment. */
+  /** Reads a consistent snapshot of the files that exist. */
   public static Map<String, String> read(Path directory) throws IOException {
     try (var _ = lock(directory)) {
       var files = new HashMap<String, String>();
@@ -57,7 +57,7 @@ public final class SharedKeyFiles {
     }
   }
 
-  /** For a joining server: with the service account keys that flags name, and without CAs whose key is elsewhere. */
+  /** Returns the files for a joining server, with the flags' service account keys, and without CAs that lack a key. */
   public static Map<String, String> export(Path directory, KeyFlags flags) throws IOException {
     var files = read(directory);
     var named = TokenKeys.named(flags);
@@ -89,7 +89,7 @@ public final class SharedKeyFiles {
   }
 
   /**
-   * Writes these files, and deletes those whose text is empty. If that is cut off, the next use of the directory
+   * Writes these files, and deletes those whose text is empty. If that is interrupted, the next use of the directory
    * completes it. Names that are not in {@link #NAMES} are ignored.
    */
   public static void change(Path directory, Map<String, String> changes) throws IOException {
@@ -99,7 +99,7 @@ public final class SharedKeyFiles {
     }
   }
 
-  /** Locks a certificate directory, and completes a change that was cut off. */
+  /** Locks a certificate directory, and completes a change that was interrupted. */
   static DirectoryLock lock(Path directory) throws IOException {
     var lock = DirectoryLock.take(directory);
     try {

@@ -8,7 +8,7 @@ import java.nio.file.Path;
 public final class SharedSecretFile {
   private SharedSecretFile() {}
 
-  /** Takes the directory's lock. */
+  /** Writes the file while holding the directory's lock. */
   public static void write(Path file, String text) throws IOException {
     try (var _ = DirectoryLock.take(file.toAbsolutePath().resolveSibling(""))) {
       AtomicFile.writeSecret(file, text);

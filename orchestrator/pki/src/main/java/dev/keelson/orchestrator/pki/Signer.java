@@ -22,7 +22,7 @@ public enum Signer {
     this.text = text;
   }
 
-  /** Empty for signers outside of the cluster. */
+  /** Returns empty for an external signer. */
   public static Optional<Signer> of(String name) {
     return Arrays.stream(values()).filter(signer -> signer.text.equals(name)).findFirst();
   }
@@ -51,9 +51,9 @@ public enum Signer {
   }
 
   /**
-   * Signs what was approved and has no objection.
+   * Signs a request that is approved and has no {@link #objection}.
    *
-   * @param lifetime not more than the signer's longest; it ends with the authority at the latest
+   * @param lifetime at most the signer's maximum; the certificate never outlives the CA
    */
   public static X509Certificate sign(
       Issuer issuer, Identity authority, SigningRequest request, Set<Usage> usages, Duration lifetime) {
@@ -68,7 +68,7 @@ public enum Signer {
         "subject common name does not begin with system:node:");
   }
 
-  /** The purpose must be there, and beside it nothing but what its keys do. */
+  /** Requires the purpose, and allows only digital signature and key encipherment in addition. */
   private static Optional<String> usages(Set<Usage> usages, Usage purpose) {
     boolean fit = usages.contains(purpose)
         && usages.stream().allMatch(usage -> usage == purpose || KEYS.contains(usage));

@@ -31,7 +31,7 @@ public record SigningRequest(
     String commonName, List<String> organizations, ServingNames names, CertificateForm.Others others, PublicKey key) {
   private static final String PEM_TYPE = "CERTIFICATE REQUEST";
 
-  /** Takes everything that a request names. */
+  /** Collects the alternative names of a request. */
   private static final class Names {
     private final List<String> hosts = new ArrayList<>();
     private final List<InetAddress> addresses = new ArrayList<>();
@@ -61,7 +61,7 @@ public record SigningRequest(
       return read(new JcaPKCS10CertificationRequest(der));
     } catch (IOException | GeneralSecurityException | OperatorCreationException | PKCSException broken) {
       throw unreadable(broken);
-    } catch (RuntimeException broken) { // BouncyCastle's, for bytes whose structure is another
+    } catch (RuntimeException broken) { // BouncyCastle throws unchecked exceptions for malformed ASN.1
       throw unreadable(broken);
     }
   }

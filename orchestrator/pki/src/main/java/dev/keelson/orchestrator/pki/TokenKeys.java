@@ -11,8 +11,8 @@ import java.util.Optional;
 /**
  * The keys that sign and verify service account tokens.
  *
- * @param verifying all that may have signed a token that still lives, the signing key's own half first; more than one
- *     while keys are being replaced
+ * @param verifying the public keys of all unexpired tokens, the signing key's first; more than one while keys are being
+ *     replaced
  */
 public record TokenKeys(PrivateKey signing, List<PublicKey> verifying) {
   public TokenKeys {
@@ -24,7 +24,7 @@ public record TokenKeys(PrivateKey signing, List<PublicKey> verifying) {
     return new TokenKeys(Keys.readPrivate(file), Keys.readPublic(file));
   }
 
-  /** Empty unless the operator has named the files. */
+  /** Reads the keys that the flags name; empty if they name none. */
   static Optional<TokenKeys> named(KeyFlags flags) throws IOException {
     var signingFile = flags.tokenSigningKeyFile();
     if (signingFile.isEmpty()) {

@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 
 /** Finds {@link SharedKeyFiles} that a power cut has left empty or short. */
 public final class TruncatedKeys {
-  /** For a shared file, which a server cannot create again. */
+  /** The remedy for a damaged shared file, which a server cannot create again. */
   public static final String REMEDY =
       "copy the file from another server, or run \"keelson restore FILE\" with a backup";
   private static final String BEGIN = "-----BEGIN ";

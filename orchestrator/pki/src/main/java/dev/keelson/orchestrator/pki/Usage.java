@@ -36,7 +36,7 @@ public enum Usage {
     return text;
   }
 
-  /** Empty for unknown names; {@code signing} is an old name for {@code digital signature}. */
+  /** Returns empty for unknown names; {@code signing} is an old name for {@code digital signature}. */
   public static Optional<Usage> of(String text) {
     var known = text.equals("signing") ? DIGITAL_SIGNATURE.text : text;
     return Arrays.stream(values()).filter(usage -> usage.text.equals(known)).findFirst();

@@ -31,7 +31,7 @@ public final class Fencing {
   /** The time between the renewals of a node that has fenced pods. */
   public static final Duration RENEWAL_PERIOD = Duration.ofSeconds(3);
 
-  /** These would create the pod on the same node again. A Node owns its mirror pods. */
+  /** The owners that would recreate the pod on the same node. A Node owns its mirror pods. */
   private static final Set<String> NODE_BOUND_OWNERS = Set.of("DaemonSet", "Node");
 
   private Fencing() {}
@@ -48,7 +48,7 @@ public final class Fencing {
   /**
    * Whether the pod is fenced, and its owner could replace it on another of these nodes, with its volumes.
    *
-   * @param volumeOfClaim a volume that it does not find counts as available on every node
+   * @param volumeOfClaim finds a claim's volume; an unknown volume counts as available on every node
    */
   public static boolean isMovable(Pod pod, Collection<Node> nodes,
       Function<ObjectKey, Optional<PersistentVolume>> volumeOfClaim) {

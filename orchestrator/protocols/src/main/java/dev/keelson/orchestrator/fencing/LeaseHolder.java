@@ -11,7 +11,7 @@ import java.util.Set;
 
 /**
  * Decides until when a node may run each of its fenced pods. Times are nanoseconds of a clock that also counts while
- * the machine is suspended. Any thread.
+ * the machine is suspended. Thread-safe.
  *
  * <p>A term is a series of renewals without a gap. The servers may delete pods during a gap, so a claim is valid only
  * in its own term.
@@ -33,8 +33,8 @@ public final class LeaseHolder {
    * Records a successful write of the Lease.
    *
    * @param stored the server's response
-   * @param sent read before the request was sent
-   * @param now read after the response arrived
+   * @param sent the time before the request was sent
+   * @param now the time after the response arrived
    */
   public synchronized void renewed(Lease stored, long sent, long now) {
     if (!FencingLease.isEnforced(stored)) {

@@ -20,9 +20,12 @@ import org.slf4j.LoggerFactory;
 
 /** Carries out the orders for this machine, one at a time, on the worker "upgrade". Its methods are for any thread. */
 public final class LocalUpgrades implements AutoCloseable {
-  /** Below the root directory. It holds the fetched package, the previous version and the installation's state. */
+  /**
+   * The directory, relative to the root, that holds the fetched package, the previous version and the installation's
+   * state.
+   */
   public static final String DIRECTORY = "var/lib/keelson-upgrade";
-  /** Below the root directory. It exists only during an installation. */
+  /** The systemd unit, relative to the root. It exists only during an installation. */
   public static final String UNIT = "etc/systemd/system/keelson-upgrade.service";
 
   private static final Logger LOG = LoggerFactory.getLogger(LocalUpgrades.class);
@@ -30,7 +33,7 @@ public final class LocalUpgrades implements AutoCloseable {
 
   private final UpgradeScript script;
   private final Duration retryDelay;
-  /** Of an order that the script does not know yet. After a restart, the order is staged again. */
+  /** The progress of an order that the script does not know yet. After a restart, the order is staged again. */
   private volatile @Nullable Progress progress;
   /** The newest order that the worker has not taken. A queue would fill up during a long download. */
   private final AtomicReference<Optional<Runnable>> next = new AtomicReference<>(Optional.empty());
@@ -56,7 +59,7 @@ public final class LocalUpgrades implements AutoCloseable {
     return new LocalUpgrades(new UpgradeScript(home, Path.of("/")), Duration.ofSeconds(5));
   }
 
-  /** Blocks while a shell runs, and writes nothing. */
+  /** Returns this machine's facts. Blocks while the script runs, and writes nothing. */
   public Facts facts() {
     return withProgress(script.describe());
   }
@@ -94,7 +97,7 @@ public final class LocalUpgrades implements AutoCloseable {
       if (state != State.STAGED) {
         progress = new Progress(order.id(), stored.orderId(), State.STAGING, "fetching " + order.version());
       }
-      // Again before the installation, because the machine or the file may have changed since.
+      // Staging is repeated before the installation, because the machine or the file may have changed since.
       stage(order, stored, fetch);
       if (order.install()) {
         LOG.info("Installing version {}; see \"journalctl -u keelson-upgrade\"", order.version());

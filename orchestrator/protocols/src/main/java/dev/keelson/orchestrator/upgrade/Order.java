@@ -9,7 +9,7 @@ import dev.keelson.orchestrator.value.RecordJson;
  * What an administrator's plan requires of one machine.
  *
  * @param id new for each attempt; a machine carries out an order once
- * @param size of the package, in bytes
+ * @param size the package's size in bytes
  * @param rollback whether to return to the version that the machine has kept, which needs no package
  * @param install false to only fetch and check the package
  */
@@ -18,7 +18,7 @@ public record Order(
   /** Where an agent reads its order. */
   public static final String PATH = "/keelson/v1/upgrade-order";
 
-  /** For the package, two unpacked copies of it, and the saved version. */
+  /** Returns the space for the package, two unpacked copies of it, and the saved version. */
   public static long spaceNeeded(long packageBytes) {
     return 6 * packageBytes;
   }

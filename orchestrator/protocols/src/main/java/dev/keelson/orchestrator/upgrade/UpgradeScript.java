@@ -34,13 +34,13 @@ record UpgradeScript(Path home, Path root) {
         PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
   }
 
-  /** A failure becomes the obstacle. */
+  /** Returns the machine's facts. If the script fails, its error is reported as the obstacle. */
   Facts describe() {
     var values = new HashMap<String, String>();
     try {
       values.put("machine", Sha256.hex(Files.readString(Path.of("/proc/sys/kernel/random/boot_id"))
           + Files.readSymbolicLink(Path.of("/proc/self/ns/net"))).substring(0, 16));
-      // First, so that a final state comes with the final version. During an installation, the script may be broken.
+      // Read first, so that a final state comes with the final version. The script may be broken during an upgrade.
       var state = work().resolve("state");
       if (Files.isReadable(state)) {
         parse(Files.readString(state), values);
