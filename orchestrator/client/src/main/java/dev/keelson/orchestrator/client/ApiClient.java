@@ -60,8 +60,7 @@ public interface ApiClient {
   }
 
   /**
-   * Lists objects for a cache. A server in this process hands over its own frozen trees, which lack their
-   * managedFields.
+   * Lists objects for a cache. An in-process server returns its own frozen trees, without managedFields.
    *
    * @param toCached returns a frozen tree; may change its argument unless that is frozen
    */

@@ -17,7 +17,6 @@ import org.slf4j.LoggerFactory;
 public final class ClientProgram {
   private static final Logger LOG = LoggerFactory.getLogger(ClientProgram.class);
 
-  /** Starts the work. */
   @FunctionalInterface
   public interface Start {
     /** Everything that must be closed is added to {@code parts}. An IOException ends the program with its message. */

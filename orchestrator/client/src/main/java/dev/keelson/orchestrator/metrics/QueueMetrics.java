@@ -26,7 +26,7 @@ public final class QueueMetrics implements QueueObserver {
     queue = Optional.of(current);
   }
 
-  /** Detaches the queue. Call it when this process loses the leadership. */
+  /** Detaches the queue. Call it when the queue is closed. */
   public void leave() {
     queue = Optional.empty();
   }

@@ -1,7 +1,7 @@
 /**
  * The debugging pages {@code /statusz} and {@code /flagz}, which every component of Kubernetes serves.
  *
- * <p>Start at {@link dev.keelson.orchestrator.zpages.ZPages}. It is stateless, and runs on the caller's thread.
+ * <p>Start at {@link dev.keelson.orchestrator.zpages.ZPages}. Stateless; runs on the caller's thread.
  *
  * <p>Must not know: which program serves them, or who may read them.
  */

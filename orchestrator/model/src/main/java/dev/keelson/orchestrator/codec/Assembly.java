@@ -15,9 +15,7 @@ import org.jspecify.annotations.Nullable;
 final class Assembly {
   private Assembly() {}
 
-  /**
-   * @param values the values, indexed by field position; null or missing where nothing was read
-   */
+  /** @param values the values, indexed by field position; null or missing where nothing was read */
   static ObjectNode of(StructShape struct, @Nullable JsonNode[] values) {
     var object = JsonNodeFactory.instance.objectNode();
     var fields = struct.fields();

@@ -100,7 +100,6 @@ public final class ProtoCursor {
     return Arrays.copyOfRange(bytes, from, from + length);
   }
 
-  /** Skips an unknown field. */
   void skip() {
     switch (wire) {
       case VARINT -> varint();

@@ -60,9 +60,7 @@ final class ProtoReader {
     depth--;
   }
 
-  /**
-   * @param before the value from earlier occurrences of the field
-   */
+  /** @param before the value from earlier occurrences of the field */
   private JsonNode field(Member.Plain member, StructShape outer, @Nullable JsonNode before, ProtoCursor cursor) {
     return switch (member.field().shape()) {
       case ListShape list when member.wrapped() -> wrapped(list, cursor.message());

@@ -67,9 +67,7 @@ final class YamlReader {
     }
   }
 
-  /**
-   * Returns all documents, keyed by the line at which it starts. The limits on aliases apply to all of them together.
-   */
+  /** Returns all documents, keyed by their first line. The limits on aliases apply to all of them together. */
   static SequencedMap<Integer, Document> readAll(String text) {
     return read(text, YamlReader::all);
   }

@@ -50,7 +50,6 @@ final class Zeros {
     return values == ScalarShape.BYTES ? EMPTY : of(values);
   }
 
-  /** The zero value of a type. */
   static JsonNode of(Shape shape) {
     return switch (shape) {
       case StructShape struct -> Assembly.of(struct, new JsonNode[struct.fields().size()]);

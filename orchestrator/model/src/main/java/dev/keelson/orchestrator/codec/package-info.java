@@ -7,7 +7,7 @@
  * quantities and times, empty values present or absent according to Go's {@code omitempty}, and fields in the order of
  * Go's structs. So storing, comparing and sending objects does not depend on their kind.
  *
- * <p>It is stateless, and runs on the caller's thread. Invalid input always results in a
+ * <p>Stateless; runs on the caller's thread. Invalid input always results in a
  * {@link dev.keelson.orchestrator.status.Refusal} with Kubernetes' message; {@code Limits} restricts depth and
  * expansion.
  *

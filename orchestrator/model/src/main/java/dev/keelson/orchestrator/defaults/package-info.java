@@ -3,7 +3,7 @@
  *
  * <p>The server's list of kinds assigns them to kinds. Objects are changed in place, and applying the defaults twice
  * changes nothing more. Defaults that depend on other objects (addresses, ports, the default storage class) are set by
- * allocation and admission. It is stateless, and runs on the caller's thread.
+ * allocation and admission. Stateless; runs on the caller's thread.
  *
  * <p>Must not know: other objects, storage, what is valid.
  */

@@ -15,10 +15,7 @@ public final class KubeletNodes {
 
   private KubeletNodes() {}
 
-  /**
-   * Whether the node runs Keelson's agent. False for an {@linkplain #isEarlierAgent earlier agent}, which does not
-   * answer other nodes.
-   */
+  /** Whether the node runs an agent that answers other nodes, unlike an {@linkplain #isEarlierAgent earlier one}. */
   public static boolean hasAgent(Node node) {
     return node.status().nodeInfo().kubeletVersion().contains("keelson");
   }

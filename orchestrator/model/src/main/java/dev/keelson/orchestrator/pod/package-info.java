@@ -3,7 +3,7 @@
  * references to other objects, disruption budgets, the features that they need of a node, the taints that they
  * tolerate.
  *
- * <p>Start at {@link dev.keelson.orchestrator.pod.PodAmounts}. It is stateless, and runs on the caller's thread.
+ * <p>Start at {@link dev.keelson.orchestrator.pod.PodAmounts}. Stateless; runs on the caller's thread.
  *
  * <p>Must not know: its callers, where objects come from.
  */

@@ -1,7 +1,7 @@
 /**
  * The releases of Kubernetes whose API a server can present, and the features that each of them enables.
  *
- * <p>Start at {@link dev.keelson.orchestrator.release.Release}. It is stateless, and runs on the caller's thread.
+ * <p>Start at {@link dev.keelson.orchestrator.release.Release}. Stateless; runs on the caller's thread.
  *
  * <p>Must not know: objects, storage, HTTP.
  */

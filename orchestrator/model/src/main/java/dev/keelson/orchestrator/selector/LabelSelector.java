@@ -39,9 +39,7 @@ public record LabelSelector(List<Requirement> requirements) {
     return new LabelSelector(requirements);
   }
 
-  /**
-   * Converts {@code matchExpressions} or {@code matchFields} in a node selector term, which can also compare numbers.
-   */
+  /** Converts the requirements of a node selector term, which can also compare numbers. */
   public static LabelSelector ofNodeSelector(List<NodeSelectorRequirement> expressions) {
     var requirements = new ArrayList<Requirement>();
     for (var each : expressions) {

@@ -4,7 +4,7 @@
  * <p>Start at {@link dev.keelson.orchestrator.selector.LabelSelector} and
  * {@link dev.keelson.orchestrator.selector.FieldSelector}; {@link dev.keelson.orchestrator.selector.SelectableFields}
  * has the fields of a kind. A selector is parsed once per request and applied to every object, so matching does not
- * allocate memory. It is stateless, and runs on the caller's thread.
+ * allocate memory. Stateless; runs on the caller's thread.
  *
  * <p>Must not know: storage, HTTP beyond the refusal.
  */

@@ -1,7 +1,7 @@
 /**
  * Kubernetes' errors: the Status object with its reasons and messages. Also the remedies that explanations suggest.
  *
- * <p>Start at {@link dev.keelson.orchestrator.status.Refusals}. It is stateless, and runs on the caller's thread.
+ * <p>Start at {@link dev.keelson.orchestrator.status.Refusals}. Stateless; runs on the caller's thread.
  *
  * <p>Must not know: HTTP beyond the status code, storage, schemas.
  */

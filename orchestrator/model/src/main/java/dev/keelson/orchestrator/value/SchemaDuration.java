@@ -24,10 +24,7 @@ public final class SchemaDuration {
 
   private SchemaDuration() {}
 
-  /**
-   * Returns empty if the text has no amount with a known unit, or one that is too large. Kubernetes ignores all other
-   * text.
-   */
+  /** Returns empty if no amount has a known unit, or one is too large. Kubernetes ignores all other text. */
   public static Optional<Duration> find(String text) {
     try {
       return GoDuration.find(text).or(() -> AMOUNT.matcher(text).results()

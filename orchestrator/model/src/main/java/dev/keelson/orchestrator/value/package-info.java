@@ -2,8 +2,8 @@
  * Values with their own syntax: names, labels, quantities, times. Reads, writes, checks and compares them. Also the
  * JSON of records that programs exchange.
  *
- * <p>The classes are independent of each other, and thread-safe. Parsing throws
- * {@link dev.keelson.orchestrator.value.InvalidValue}; checks return Kubernetes' messages.
+ * <p>All public classes are thread-safe. Parsing throws {@link dev.keelson.orchestrator.value.InvalidValue}; checks
+ * return Kubernetes' messages.
  *
  * <p>Must not know: objects, kinds, HTTP.
  */

@@ -2,7 +2,7 @@
  * How volumes and claims refer to each other, which CSI driver serves a volume, and its names on a node. Shared by
  * controllers, the scheduler and agents.
  *
- * <p>Start at {@link dev.keelson.orchestrator.volume.VolumeMatch}. It is stateless, and runs on the caller's thread.
+ * <p>Start at {@link dev.keelson.orchestrator.volume.VolumeMatch}. Stateless; runs on the caller's thread.
  *
  * <p>Must not know: who binds, attaches or mounts.
  */

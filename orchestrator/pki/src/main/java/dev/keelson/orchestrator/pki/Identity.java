@@ -36,9 +36,7 @@ public record Identity(PrivateKey key, List<X509Certificate> chain) {
         ? candidates : List.of();
   }
 
-  /**
-   * Returns the chain for a certificate that this CA has signed: the certificate, then this CA's cross certificates.
-   */
+  /** Returns a certificate that this CA has signed, followed by this CA's cross certificates. */
   public List<X509Certificate> chainOf(X509Certificate signed) {
     return Stream.concat(Stream.of(signed), crossCertificates(certificate(), chain.subList(1, chain.size())).stream())
         .toList();

@@ -157,10 +157,7 @@ public final class PkiDirectory {
     ensureKubeconfig(file, server, keys, user, Keys::elliptic);
   }
 
-  /**
-   * Creates a person's kubeconfig if needed. The key is RSA, as with kubeadm, because some clients, such as Spark 3,
-   * read no other.
-   */
+  /** Creates a person's kubeconfig, with an RSA key as in kubeadm: some clients, such as Spark 3, read no other. */
   public void ensurePersonalKubeconfig(Path file, String server, ClusterKeys keys, CertificateForm user)
       throws IOException {
     ensureKubeconfig(file, server, keys, user, () -> Keys.rsa(PkiLimits.PERSONAL_KEY_BITS));
@@ -185,10 +182,7 @@ public final class PkiDirectory {
     }
   }
 
-  /**
-   * Returns empty if the file is damaged. A file in another directory may hold the operator's other credentials, and is
-   * kept.
-   */
+  /** Returns empty for a damaged file. One in another directory is an error, as it may hold other credentials. */
   private Optional<Kubeconfig> readKubeconfig(Path file) throws IOException {
     var text = TextFile.textIfExists(file);
     boolean isOwn = file.startsWith(directory) || text.isEmpty();

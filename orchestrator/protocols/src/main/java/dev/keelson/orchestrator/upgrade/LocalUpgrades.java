@@ -20,10 +20,7 @@ import org.slf4j.LoggerFactory;
 
 /** Carries out the orders for this machine, one at a time, on the worker "upgrade". Its methods are for any thread. */
 public final class LocalUpgrades implements AutoCloseable {
-  /**
-   * The directory, relative to the root, that holds the fetched package, the previous version and the installation's
-   * state.
-   */
+  /** The directory, relative to the root, with the fetched package, the previous version and the state. */
   public static final String DIRECTORY = "var/lib/keelson-upgrade";
   /** The systemd unit, relative to the root. It exists only during an installation. */
   public static final String UNIT = "etc/systemd/system/keelson-upgrade.service";

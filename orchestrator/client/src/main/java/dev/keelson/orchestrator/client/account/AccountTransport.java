@@ -50,9 +50,7 @@ public final class AccountTransport implements Transport, AutoCloseable {
   private final ReentrantLock renewing = new ReentrantLock();
   private volatile @Nullable Credentials credentials;
 
-  /**
-   * @param closing closes the connections that only this token uses
-   */
+  /** @param closing closes the connections that only this token uses */
   private record Credentials(Transport servers, Runnable closing, Instant renewal, Instant end) {}
 
   /** @param own the program's own access, which gets the tokens */

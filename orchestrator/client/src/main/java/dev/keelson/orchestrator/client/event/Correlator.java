@@ -19,7 +19,6 @@ final class Correlator {
   private final Map<Family, Similar> families = remembered();
   private final Map<Same, Written> written = remembered();
 
-  /** What to do about one event. */
   sealed interface Verdict {
     record Drop() implements Verdict {}
 

@@ -14,12 +14,9 @@ import java.nio.file.attribute.PosixFilePermissions;
 public record PartialFile(SharedFile file, Path target) {
   private static final long SYNC_BYTES = 8 << 20;
 
-  /** Where the pieces come from. */
   @FunctionalInterface
   public interface Source {
-    /**
-     * Returns some bytes from the offset. With {@code suspect}, the server also verifies its copy in the background.
-     */
+    /** Returns some bytes from the offset. With {@code suspect}, the server also starts verifying its copy. */
     byte[] piece(SharedFile file, long offset, boolean suspect) throws IOException, InterruptedException;
   }
 

@@ -26,9 +26,7 @@ final class ConnectGate {
     T run() throws IOException, InterruptedException;
   }
 
-  /**
-   * @param turn the time after which another request may go ahead, because the first may be slow
-   */
+  /** @param turn the time after which another request may go ahead, because the first may be slow */
   ConnectGate(Duration turn) {
     this.turn = turn;
   }

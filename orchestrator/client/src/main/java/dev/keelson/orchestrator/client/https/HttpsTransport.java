@@ -61,9 +61,7 @@ public final class HttpsTransport implements Transport, AutoCloseable {
   private volatile boolean responded;
   private volatile boolean closed;
 
-  /**
-   * @param program the User-Agent, which also becomes the field manager's name
-   */
+  /** @param program the User-Agent, which also becomes the field manager's name */
   public HttpsTransport(Kubeconfig config, String program) {
     this(config, program, SILENCE_MAX);
   }
@@ -81,10 +79,7 @@ public final class HttpsTransport implements Transport, AutoCloseable {
     this.watchdog = Workers.SYSTEM.named("https-watchdog").firstAfter(silenceMax).repeat(silenceMax, this::checkAlive);
   }
 
-  /**
-   * Returns a transport with longer timeouts. On a slow machine, a TLS handshake or an upload can exceed the usual
-   * limits.
-   */
+  /** Returns a transport with longer timeouts, for slow machines whose TLS handshakes or uploads need them. */
   public static HttpsTransport patient(Kubeconfig config, String program, Duration limit) {
     return new HttpsTransport(config, program, longer(SILENCE_MAX, limit), longer(CONNECT_MAX, limit),
         new ServerAddress(config.server()));

@@ -26,7 +26,6 @@ public record NodeConfigMap(ApiClient client, String name) {
     client.createIfAbsent(ConfigMap.TYPE, NAMESPACE, ConfigMap.empty().setMetadata(metadata()));
   }
 
-  /** Applies a merge patch. */
   public void patch(ConfigMap patch) {
     client.patch(ConfigMap.TYPE, new ObjectKey(NAMESPACE, name), Patch.merge(patch));
   }

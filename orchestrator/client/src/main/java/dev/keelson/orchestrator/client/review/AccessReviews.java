@@ -18,9 +18,7 @@ public final class AccessReviews {
 
   private record Question(User user, Access access) {}
 
-  /**
-   * @param client needs permission to create SubjectAccessReviews
-   */
+  /** @param client needs permission to create SubjectAccessReviews */
   public AccessReviews(ApiClient client, InstantSource clock) {
     this.client = client;
     this.answers = new AnswerCache<>(clock);

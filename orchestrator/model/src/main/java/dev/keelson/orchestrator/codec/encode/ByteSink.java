@@ -38,7 +38,6 @@ final class ByteSink {
     length += count;
   }
 
-  /** Writes a protobuf varint. */
   void varint(long value) {
     reserve(VARINT_BYTES_MAX);
     var rest = value;

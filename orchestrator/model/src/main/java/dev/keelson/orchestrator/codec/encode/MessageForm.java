@@ -19,7 +19,6 @@ final class MessageForm {
   /** The cache of forms. It is bounded, because only built-in types have protobuf. */
   private static final Map<StructShape, MessageForm> KNOWN = new ConcurrentHashMap<>();
 
-  /** A piece of a message. */
   sealed interface Part {}
 
   /**

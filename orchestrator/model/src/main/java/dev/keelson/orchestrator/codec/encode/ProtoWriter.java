@@ -83,9 +83,7 @@ final class ProtoWriter {
     out.cut(start, end);
   }
 
-  /**
-   * @param places where the value of each field begins and ends; equal if it is absent
-   */
+  /** @param places where the value of each field begins and ends; equal if it is absent */
   private void assemble(List<Part> parts, int[] places) {
     for (var part : parts) {
       switch (part) {

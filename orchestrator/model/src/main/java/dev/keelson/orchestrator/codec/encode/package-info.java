@@ -2,7 +2,7 @@
  * Writes objects as JSON and as protobuf.
  *
  * <p>Start at {@link dev.keelson.orchestrator.codec.encode.JsonText} and
- * {@link dev.keelson.orchestrator.codec.encode.Protobuf}. It is stateless, and runs on the caller's thread.
+ * {@link dev.keelson.orchestrator.codec.encode.Protobuf}. Stateless; runs on the caller's thread.
  *
  * <p>Must not know: HTTP, what a kind means.
  */

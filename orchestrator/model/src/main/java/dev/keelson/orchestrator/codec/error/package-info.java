@@ -1,8 +1,7 @@
 /**
  * Describes an invalid body with the messages of Go's JSON decoder.
  *
- * <p>Start at {@link dev.keelson.orchestrator.codec.error.Unreadable}. It is stateless, and runs on the caller's
- * thread.
+ * <p>Start at {@link dev.keelson.orchestrator.codec.error.Unreadable}. Stateless; runs on the caller's thread.
  *
  * <p>Must not know: schemas, HTTP.
  */

@@ -2,7 +2,7 @@
  * Validation of access control and API extensions: roles, bindings, certificates, webhooks, definitions.
  *
  * <p>Start at {@link dev.keelson.orchestrator.rules.access.AccessRules}. Authorization checks whether a user may grant
- * a role. It is stateless, and runs on the caller's thread.
+ * a role. Stateless; runs on the caller's thread.
  *
  * <p>Must not know: the kinds of other packages.
  */

@@ -95,12 +95,10 @@ public class FieldValue {
     return new FieldValue(this, field);
   }
 
-  /** An item of a list. */
   public FieldValue at(int index) {
     return new FieldValue(this, index);
   }
 
-  /** An entry of a map. */
   public FieldValue key(String key) {
     return new FieldValue(this, new Key(key));
   }

@@ -1,8 +1,7 @@
 /**
  * Validation of cluster configuration: namespaces, nodes, config maps, secrets, accounts, limits, quotas.
  *
- * <p>Start at {@link dev.keelson.orchestrator.rules.config.ConfigRules}. It is stateless, and runs on the caller's
- * thread.
+ * <p>Start at {@link dev.keelson.orchestrator.rules.config.ConfigRules}. Stateless; runs on the caller's thread.
  *
  * <p>Must not know: the kinds of other packages.
  */

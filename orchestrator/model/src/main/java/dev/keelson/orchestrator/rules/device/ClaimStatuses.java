@@ -21,9 +21,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/**
- * Validates the status of a ResourceClaim: its allocation, its consumers, and what drivers report about its devices.
- */
+/** Validates the status of a ResourceClaim: its allocation, its consumers, and the drivers' device reports. */
 final class ClaimStatuses {
   private static final int CONSUMERS_MAX = 256;
   private static final int CONDITIONS_MAX = 8;

@@ -1,8 +1,7 @@
 /**
  * Validation of dynamic resource allocation: device classes, claims, their templates, and slices.
  *
- * <p>Start at {@link dev.keelson.orchestrator.rules.device.DeviceRules}. It is stateless, and runs on the caller's
- * thread.
+ * <p>Start at {@link dev.keelson.orchestrator.rules.device.DeviceRules}. Stateless; runs on the caller's thread.
  *
  * <p>Must not know: CEL, whose expressions the API server compiles, and who writes an object.
  */

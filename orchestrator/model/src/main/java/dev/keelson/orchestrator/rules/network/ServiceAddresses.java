@@ -45,9 +45,7 @@ final class ServiceAddresses {
     networks(object, 0);
   }
 
-  /**
-   * @param stored the number of leading CIDRs that cannot change, and so may keep their spelling
-   */
+  /** @param stored the number of leading CIDRs that cannot change, and so may keep their spelling */
   private static void networks(ServiceCIDRField object, int stored) {
     var networks = object.spec().cidrs();
     if (networks.blank()) {

@@ -2,7 +2,7 @@
  * Validation of networking: services, endpoints, ingresses, network policies.
  *
  * <p>Start at {@link dev.keelson.orchestrator.rules.network.NetworkRules}. Allocation checks whether an address or port
- * is available. It is stateless, and runs on the caller's thread.
+ * is available. Stateless; runs on the caller's thread.
  *
  * <p>Must not know: the kinds of other packages.
  */

@@ -32,9 +32,7 @@ final class Handlers {
     probe(container.startupProbe(), gracePeriodSeconds, true);
   }
 
-  /**
-   * @param kills whether a failure kills the container; the success threshold must then be 1
-   */
+  /** @param kills whether a failure kills the container; the success threshold must then be 1 */
   private static void probe(ProbeField probe, FieldValue gracePeriodSeconds, boolean kills) {
     if (!probe.present()) {
       return;

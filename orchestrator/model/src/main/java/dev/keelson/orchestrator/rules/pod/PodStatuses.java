@@ -109,10 +109,7 @@ final class PodStatuses {
     user.supplementalGroups().forEach(Values::accountId);
   }
 
-  /**
-   * Whether the pod never restarts anything. Any other pod gets a new sandbox when it loses one, and the agent then
-   * runs its init containers again.
-   */
+  /** Whether the pod never restarts a container. Other pods rerun their init containers in a new sandbox. */
   private static boolean runsOnce(PodSpecField spec) {
     return spec.containers().stream().map(container -> container.restartPolicy())
         .allMatch(own -> (own.present() ? own : spec.restartPolicy()).is("Never"))

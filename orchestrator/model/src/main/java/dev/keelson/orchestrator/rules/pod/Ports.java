@@ -43,9 +43,7 @@ public final class Ports {
     }
   }
 
-  /**
-   * @param taken the host ports of the pod's other containers, to which this adds
-   */
+  /** @param taken the host ports of the pod's other containers, to which this adds */
   static void hostPorts(ContainerField container, Set<String> taken) {
     for (var port : container.ports()) {
       var host = port.hostPort();

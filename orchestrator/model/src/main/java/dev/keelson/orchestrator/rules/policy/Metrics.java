@@ -29,9 +29,7 @@ final class Metrics {
 
   private Metrics() {}
 
-  /**
-   * @param needsGroup whether the core group is refused; its only scalable kind is ReplicationController
-   */
+  /** @param needsGroup whether the core group is refused; its only scalable kind is ReplicationController */
   static void reference(CrossVersionObjectReferenceField target, boolean needsGroup) {
     Stream.of(target.kind(), target.name()).forEach(name -> pathSegment(name, ""));
     var version = target.apiVersion();

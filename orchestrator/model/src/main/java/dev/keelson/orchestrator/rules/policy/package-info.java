@@ -1,8 +1,7 @@
 /**
  * Validation of autoscalers, disruption budgets, priority classes, runtime classes and leases.
  *
- * <p>Start at {@link dev.keelson.orchestrator.rules.policy.PolicyRules}. It is stateless, and runs on the caller's
- * thread.
+ * <p>Start at {@link dev.keelson.orchestrator.rules.policy.PolicyRules}. Stateless; runs on the caller's thread.
  *
  * <p>Must not know: the kinds of other packages.
  */

@@ -1,8 +1,7 @@
 /**
  * Validation of storage: volumes, claims, classes and drivers.
  *
- * <p>Start at {@link dev.keelson.orchestrator.rules.storage.StorageRules}. It is stateless, and runs on the caller's
- * thread.
+ * <p>Start at {@link dev.keelson.orchestrator.rules.storage.StorageRules}. Stateless; runs on the caller's thread.
  *
  * <p>Must not know: the kinds of other packages.
  */

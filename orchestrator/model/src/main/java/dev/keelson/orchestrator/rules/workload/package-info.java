@@ -1,8 +1,7 @@
 /**
  * Validation of workloads: deployments, sets, jobs.
  *
- * <p>Start at {@link dev.keelson.orchestrator.rules.workload.WorkloadRules}. It is stateless, and runs on the caller's
- * thread.
+ * <p>Start at {@link dev.keelson.orchestrator.rules.workload.WorkloadRules}. Stateless; runs on the caller's thread.
  *
  * <p>Must not know: the content of a pod template, which is in {@link dev.keelson.orchestrator.rules.pod.PodSpecs}.
  */

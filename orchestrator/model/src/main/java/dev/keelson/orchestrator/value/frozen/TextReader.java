@@ -60,10 +60,7 @@ final class TextReader {
     return text(false);
   }
 
-  /**
-   * Returns the last string as a member name. It is usually interned, like the schema's names, which makes comparing
-   * them cheap.
-   */
+  /** Returns the last string as a member name, usually interned so that it compares cheaply with the schema's. */
   String name() {
     return text(true).textValue();
   }

@@ -12,7 +12,6 @@ import java.util.List;
  * @param transfer the id of the {@link Transfer} that the job is a step of
  */
 public record Job(String id, Kind kind, String transfer, List<Item> items, Repository repository, Peer peer) {
-  /** What the agent does. */
   public enum Kind {
     BACKUP,
     FORGET,

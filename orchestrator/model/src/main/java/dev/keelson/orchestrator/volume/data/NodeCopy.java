@@ -8,7 +8,6 @@ import static java.util.Objects.requireNonNull;
  * @param bytes -1 if it is not measured yet
  */
 public record NodeCopy(String volume, Role role, String path, long bytes) {
-  /** What the directory is for. */
   public enum Role {
     /** Pods use it, if the PersistentVolume names this node. */
     LIVE,
