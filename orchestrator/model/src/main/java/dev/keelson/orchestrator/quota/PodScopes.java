@@ -16,7 +16,7 @@ final class PodScopes {
       case BEST_EFFORT -> QosClass.of(spec) == QosClass.BEST_EFFORT;
       case NOT_BEST_EFFORT -> QosClass.of(spec) != QosClass.BEST_EFFORT;
       case PRIORITY_CLASS -> scope.admits(spec.priorityClassName());
-      case CROSS_NAMESPACE_POD_AFFINITY -> looksElsewhere(spec);
+      case CROSS_NAMESPACE_POD_AFFINITY -> hasCrossNamespaceAffinity(spec);
       default -> false;
     };
   }
@@ -26,7 +26,7 @@ final class PodScopes {
     return spec.activeDeadlineSeconds().orElse(-1) >= 0;
   }
 
-  private static boolean looksElsewhere(PodSpec spec) {
+  private static boolean hasCrossNamespaceAffinity(PodSpec spec) {
     var affinity = spec.affinity().podAffinity();
     var antiAffinity = spec.affinity().podAntiAffinity();
     var required = Stream.concat(affinity.requiredDuringSchedulingIgnoredDuringExecution().stream(),

@@ -16,7 +16,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 record DirectoryLock(FileChannel channel) implements AutoCloseable {
   /** Waits for the lock, up to a limit. */
   static DirectoryLock take(Path directory) throws IOException {
-    make(directory);
+    createReadable(directory);
     var channel = FileChannel.open(directory.resolve(".lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
     try {
       if (!Wait.atMost(PkiLimits.LOCK_WAIT_MAX).every(PkiLimits.LOCK_RETRY).until(() -> tryLock(channel))) {
@@ -34,11 +34,11 @@ record DirectoryLock(FileChannel channel) implements AutoCloseable {
   }
 
   /** Creates world-readable directories, whatever the umask. Keys have their own permissions. */
-  private static void make(Path directory) throws IOException {
+  private static void createReadable(Path directory) throws IOException {
     if (!Files.isDirectory(directory)) {
       var parent = directory.toAbsolutePath().getParent();
       if (parent != null) {
-        make(parent);
+        createReadable(parent);
       }
       Files.createDirectories(directory);
       Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwxr-xr-x"));

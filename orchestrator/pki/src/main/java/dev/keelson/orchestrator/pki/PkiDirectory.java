@@ -53,14 +53,14 @@ public final class PkiDirectory {
     try (var _ = SharedKeyFiles.lock(directory)) {
       var tokens = tokens(flags);
       if (flags.clientCaFile().isPresent() && flags.tlsCertFile().isPresent()) {
-        var serving = brought(flags).orElseThrow();
+        var serving = operatorIdentity(flags).orElseThrow();
         var authorities = Certificates.read(flags.clientCaFile().get());
         return new ClusterKeys(serving, roots(serving, authorities), authorities, Optional.empty(),
             frontProxy(flags.frontProxy()), tokens);
       }
       var authority = authority(AUTHORITY, AUTHORITY_NAME);
       var own = trusted(AUTHORITY);
-      var brought = brought(flags);
+      var brought = operatorIdentity(flags);
       var serving = brought.isPresent() ? brought.get() : serving(authority, names);
       var clientAuthorities = flags.clientCaFile().isPresent() ? Certificates.read(flags.clientCaFile().get()) : own;
       return new ClusterKeys(serving, brought.isPresent() ? roots(serving, own) : own, clientAuthorities,
@@ -122,7 +122,7 @@ public final class PkiDirectory {
       }
       // Names that other members put into the certificate stay in it: they read it again when it changes.
       var known = Certificates.names(there.get().certificate());
-      if (!known.covers(names) || !isSound(there.get(), authority.certificate())) {
+      if (!known.covers(names) || !isUsable(there.get(), authority.certificate())) {
         write(PEER, issuer.identity(authority, CertificateForm.peer(PEER_NAME, known.and(names))));
       }
     }
@@ -146,7 +146,7 @@ public final class PkiDirectory {
       return new FrontProxy(own.get(), Certificates.read(directory.resolve(FRONT_PROXY_AUTHORITY + ".crt")), List.of());
     }
     var authority = authority(FRONT_PROXY_AUTHORITY, FRONT_PROXY_AUTHORITY);
-    var there = own.filter(identity -> isSound(identity, authority.certificate()));
+    var there = own.filter(identity -> isUsable(identity, authority.certificate()));
     var identity = there.isPresent() ? there.get() : write(FrontProxy.NAME,
         issuer.identity(authority, CertificateForm.client(FrontProxy.NAME, List.of(), PkiLimits.LIFETIME)));
     return new FrontProxy(identity, trusted(FRONT_PROXY_AUTHORITY), List.of());
@@ -168,7 +168,7 @@ public final class PkiDirectory {
     var signer = keys.signer().orElseThrow(
         () -> new IOException("cannot create " + file + ": the key of the cluster's CA is not in " + directory));
     Predicate<Kubeconfig> isCurrent =
-        there -> there.isFor(server, keys.rootAuthorities(), user) && isSound(there.identity(), signer.certificate());
+        there -> there.isFor(server, keys.rootAuthorities(), user) && isUsable(there.identity(), signer.certificate());
     if (readKubeconfig(file).filter(isCurrent).isPresent()) {
       return;
     }
@@ -197,7 +197,7 @@ public final class PkiDirectory {
     }
   }
 
-  private static Optional<Identity> brought(KeyFlags flags) throws IOException {
+  private static Optional<Identity> operatorIdentity(KeyFlags flags) throws IOException {
     return flags.tlsCertFile().isPresent() && flags.tlsPrivateKeyFile().isPresent()
         ? Optional.of(Identity.read(flags.tlsCertFile().get(), flags.tlsPrivateKeyFile().get()))
         : Optional.empty();
@@ -260,11 +260,11 @@ public final class PkiDirectory {
       return write(SERVING, issuer.identity(authority, CertificateForm.server(SERVING_NAME, names)));
     }
     var known = Certificates.names(there.get().certificate());
-    return known.covers(names) && isSound(there.get(), authority.certificate()) ? there.get()
+    return known.covers(names) && isUsable(there.get(), authority.certificate()) ? there.get()
         : write(SERVING, issuer.identity(authority, CertificateForm.server(SERVING_NAME, known.and(names))));
   }
 
-  private boolean isSound(Identity identity, X509Certificate authority) {
+  private boolean isUsable(Identity identity, X509Certificate authority) {
     return Certificates.isSignedBy(identity.certificate(), authority) && !isEarly(identity)
         && Certificates.lastsUntil(identity.certificate(), clock.instant().plus(PkiLimits.RENEWAL_BEFORE));
   }

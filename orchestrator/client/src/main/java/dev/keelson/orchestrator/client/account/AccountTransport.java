@@ -33,10 +33,10 @@ public final class AccountTransport implements Transport, AutoCloseable {
   private static final long TOKEN_SECONDS = Duration.ofDays(1).toSeconds();
 
   /** How long the program's own user is used before the account is tried again. */
-  private static final Duration REFUSED = Duration.ofMinutes(1);
+  private static final Duration FALLBACK_TIME = Duration.ofMinutes(1);
 
   /** The time after which every request in flight has completed or failed. */
-  private static final Duration ANSWERED = Duration.ofSeconds(70);
+  private static final Duration DRAIN_TIME = Duration.ofSeconds(70);
 
   private static final int UNAUTHORIZED = 401;
 
@@ -145,7 +145,7 @@ public final class AccountTransport implements Transport, AutoCloseable {
       }
       LOG.warn("Failed to get a token for service account {}; using the kubeconfig's user instead: {}", account.key(),
           failed.getMessage());
-      return replace(new Credentials(own, () -> { }, now.plus(REFUSED), now));
+      return replace(new Credentials(own, () -> { }, now.plus(FALLBACK_TIME), now));
     }
   }
 
@@ -153,7 +153,7 @@ public final class AccountTransport implements Transport, AutoCloseable {
     var known = credentials;
     credentials = fresh;
     if (known != null) { // let writes in flight finish, or their outcome would be unknown
-      Workers.SYSTEM.named("replaced token").firstAfter(ANSWERED).start(() -> {
+      Workers.SYSTEM.named("replaced token").firstAfter(DRAIN_TIME).start(() -> {
         known.closing().run();
         return Next.done();
       });

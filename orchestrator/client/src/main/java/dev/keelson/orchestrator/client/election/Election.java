@@ -132,7 +132,7 @@ public final class Election implements AutoCloseable {
   /** Returns the pause until the next attempt. */
   private Duration round() {
     if (takeover.isFencedOut()) {
-      stepBack("the store rejects its writes");
+      stepDown("the store rejects its writes");
     }
     if (takeover.isLeaving()) {
       resign("its server is short of disk space, or its machine is shutting down");
@@ -141,7 +141,7 @@ public final class Election implements AutoCloseable {
     standbyPause = terms.retry();
     var began = clock.instant();
     isStoreFull = false;
-    boolean written = renew() || hold();
+    boolean written = renew() || acquireOrRenew();
     leadsUnwritten = !written && isStoreFull && mayLeadUnwritten();
     boolean held = written || leadsUnwritten;
     if (held && isOver(began, granted.renewDeadline())) {
@@ -159,7 +159,7 @@ public final class Election implements AutoCloseable {
         return terms.renewDeadline();
       }
     } else if (leading.isPresent() && isOver(renewed, granted.renewDeadline())) {
-      stepBack("the lease could not be renewed");
+      stepDown("the lease could not be renewed");
     }
     return held ? granted.renewal() : standbyPause;
   }
@@ -192,7 +192,7 @@ public final class Election implements AutoCloseable {
   }
 
   /** Reads the lease and tries to acquire or renew it. Returns whether this candidate holds it now. */
-  private boolean hold() {
+  private boolean acquireOrRenew() {
     try {
       var found = client.find(Lease.TYPE, key);
       if (found.isEmpty()) {
@@ -205,20 +205,20 @@ public final class Election implements AutoCloseable {
         return leading.isPresent() ? write(lease, false) : takeover.acquire(() -> write(lease, false));
       }
       if (leading.isPresent() && !leadsUnwritten) {
-        stepBack(holder + " holds the lease");
+        stepDown(holder + " holds the lease");
         return false;
       }
-      return holder.isEmpty() ? takeover.acquire(() -> write(lease, true)) : succeed(lease, holder);
+      return holder.isEmpty() ? takeover.acquire(() -> write(lease, true)) : tryTakeOver(lease, holder);
     } catch (Refusal | Unreachable failed) {
       LOG.debug("{}: {}", key, failed.getMessage());
       return false;
     }
   }
 
-  private boolean succeed(Lease lease, String holder) {
+  private boolean tryTakeOver(Lease lease, String holder) {
     if (takeover.isDue(lease, holder, clock.instant())) {
       LOG.info("Taking lease {} before it expires: the server of its holder {} has stopped responding", key, holder);
-    } else if (!ends(lease)) {
+    } else if (!hasExpired(lease)) {
       standbyPause = untilOverdue(lease);
       return false;
     }
@@ -244,7 +244,7 @@ public final class Election implements AutoCloseable {
    * Whether the holder's lease has expired. Waits for an expiry that is closer than the next retry. If the holder
    * renews meanwhile, the takeover fails with a version conflict.
    */
-  private boolean ends(Lease lease) {
+  private boolean hasExpired(Lease lease) {
     var end = seen.plus(leaseTime(lease));
     var left = Duration.between(clock.instant(), end);
     var patience = left.isPositive() && left.compareTo(terms.retry()) < 0 ? left : Duration.ZERO;
@@ -315,12 +315,12 @@ public final class Election implements AutoCloseable {
 
   private void resign(String why) {
     if (leading.isPresent()) {
-      stepBack(why);
-      giveBack();
+      stepDown(why);
+      releaseLease();
     }
   }
 
-  private void stepBack(String why) {
+  private void stepDown(String why) {
     var work = leading;
     leading = Optional.empty();
     work.ifPresent(held -> {
@@ -334,7 +334,7 @@ public final class Election implements AutoCloseable {
     });
   }
 
-  private void giveBack() {
+  private void releaseLease() {
     try {
       var lease = client.get(Lease.TYPE, key);
       if (holder(lease).equals(identity)) {

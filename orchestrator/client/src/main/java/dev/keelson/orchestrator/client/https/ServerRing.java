@@ -126,15 +126,15 @@ public final class ServerRing implements Transport, AutoCloseable {
 
   @Override
   public Answer send(Request request) {
-    return ask(request, server -> server.send(request), Answer::status);
+    return withFailover(request, server -> server.send(request), Answer::status);
   }
 
   @Override
   public Flow open(Request request) {
-    return ask(request, server -> server.open(request), Flow::status);
+    return withFailover(request, server -> server.open(request), Flow::status);
   }
 
-  private <T> T ask(Request request, Function<HttpsTransport, T> exchange, ToIntFunction<T> status) {
+  private <T> T withFailover(Request request, Function<HttpsTransport, T> exchange, ToIntFunction<T> status) {
     var server = current;
     waiting.incrementAndGet();
     try {

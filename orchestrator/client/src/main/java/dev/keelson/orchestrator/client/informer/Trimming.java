@@ -48,17 +48,17 @@ final class Trimming implements Consumer<ObjectNode> {
   public void accept(ObjectNode object) {
     if (isDefinition) {
       CustomResourceDefinition.of(object).spec().versions().forEach(CustomResourceDefinitionVersion::removeSchema);
-    } else if (!isRead(object)) {
-      outline(object);
+    } else if (!isReadInFull(object)) {
+      retainIdentity(object);
     }
   }
 
   /** Whether {@link #accept} would leave the object as it is. */
   boolean keepsWhole(ObjectNode object) {
-    return !isDefinition && isRead(object);
+    return !isDefinition && isReadInFull(object);
   }
 
-  private boolean isRead(ObjectNode object) {
+  private boolean isReadInFull(ObjectNode object) {
     if (type.equals(ResourceTypes.CONFIG_MAPS)) {
       return MAPS.contains(ConfigMap.of(object).name());
     }
@@ -67,7 +67,7 @@ final class Trimming implements Consumer<ObjectNode> {
         : ResourceTypes.ALL.contains(type);
   }
 
-  private void outline(ObjectNode object) {
+  private void retainIdentity(ObjectNode object) {
     object.retain(List.of("metadata"));
     object.set("apiVersion", apiVersion);
     object.set("kind", kind);

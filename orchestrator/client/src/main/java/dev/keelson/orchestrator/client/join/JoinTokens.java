@@ -66,9 +66,9 @@ public final class JoinTokens {
    * @param lifetime zero for unlimited
    */
   public void register(JoinToken token, Duration lifetime) throws IOException {
-    make(Secret.TYPE, "kube-system", secret(token, lifetime));
-    admit();
-    introduce();
+    ensure(Secret.TYPE, "kube-system", secret(token, lifetime));
+    grantNodePermissions();
+    publishClusterInfo();
     sign(token);
   }
 
@@ -125,7 +125,7 @@ public final class JoinTokens {
 
   /** Permits nodes to get a non-resource URL, with a role and a binding of that name. */
   public void letNodesRead(String name, String path) {
-    make(ClusterRole.TYPE, "",
+    ensure(ClusterRole.TYPE, "",
         ClusterRole.empty().setMetadata(named(name)).setRules(List.of(Permissions.paths("get", path))));
     bind(name, name, "system:nodes");
   }
@@ -150,14 +150,14 @@ public final class JoinTokens {
   }
 
   /** Publishes the information for joining machines. */
-  private void introduce() throws IOException {
+  private void publishClusterInfo() throws IOException {
     var role = "keelson:cluster-info";
-    make(Role.TYPE, INFO.namespace(),
+    ensure(Role.TYPE, INFO.namespace(),
         Role.empty().setMetadata(named(role)).setRules(List.of(Permissions.toGet("configmaps", INFO.name()))));
-    make(RoleBinding.TYPE, INFO.namespace(), RoleBinding.empty().setMetadata(named(role))
+    ensure(RoleBinding.TYPE, INFO.namespace(), RoleBinding.empty().setMetadata(named(role))
         .setRoleRef(Permissions.roleRef(Role.TYPE, role))
         .setSubjects(List.of(Permissions.subject("User", "system:anonymous"))));
-    make(ConfigMap.TYPE, INFO.namespace(),
+    ensure(ConfigMap.TYPE, INFO.namespace(),
         ConfigMap.empty().setMetadata(named(INFO.name())).setData(Map.of("kubeconfig", kubeconfig())));
   }
 
@@ -179,11 +179,11 @@ public final class JoinTokens {
     }
   }
 
-  private void admit() {
+  private void grantNodePermissions() {
     bind("keelson:nodes-ask", "system:node-bootstrapper", GROUP);
     bind("keelson:nodes-join", CSR_ROLES + "nodeclient", GROUP);
     bind("keelson:nodes-renew", CSR_ROLES + "selfnodeclient", "system:nodes");
-    make(ClusterRole.TYPE, "", joiningRole());
+    ensure(ClusterRole.TYPE, "", joiningRole());
     bind("keelson:joining", "keelson:joining", GROUP);
   }
 
@@ -200,7 +200,7 @@ public final class JoinTokens {
   }
 
   private void bind(String name, String clusterRole, String group) {
-    make(ClusterRoleBinding.TYPE, "", ClusterRoleBinding.empty().setMetadata(named(name))
+    ensure(ClusterRoleBinding.TYPE, "", ClusterRoleBinding.empty().setMetadata(named(name))
         .setRoleRef(Permissions.roleRef(ClusterRole.TYPE, clusterRole))
         .setSubjects(List.of(Permissions.subject("Group", group))));
   }
@@ -210,7 +210,7 @@ public final class JoinTokens {
   }
 
   /** Creates the object unless it exists, since an administrator may have changed it on purpose. */
-  private <T extends ApiObject> void make(ObjectType<T> type, String namespace, T object) {
+  private <T extends ApiObject> void ensure(ObjectType<T> type, String namespace, T object) {
     if (client.find(type, new ObjectKey(namespace, object.name())).isEmpty()) {
       client.createIfAbsent(type, namespace, object);
     }

@@ -9,9 +9,9 @@ import java.time.InstantSource;
 /** Authorizes users with SubjectAccessReviews, and caches the results. Thread-safe; calls block. */
 public final class AccessReviews {
   /** The cache time of an approval. A revoked permission keeps working for this long. */
-  private static final Duration GRANTED = Duration.ofMinutes(1);
+  private static final Duration GRANTED_TTL = Duration.ofMinutes(1);
 
-  private static final Duration DENIED = Duration.ofSeconds(10);
+  private static final Duration DENIED_TTL = Duration.ofSeconds(10);
 
   private final ApiClient client;
   private final AnswerCache<Question, Boolean> answers;
@@ -30,12 +30,12 @@ public final class AccessReviews {
     if (known.isPresent()) {
       return known.get();
     }
-    boolean granted = ask(user, access);
-    answers.put(question, granted, granted ? GRANTED : DENIED);
+    boolean granted = sendReview(user, access);
+    answers.put(question, granted, granted ? GRANTED_TTL : DENIED_TTL);
     return granted;
   }
 
-  private boolean ask(User user, Access access) {
+  private boolean sendReview(User user, Access access) {
     var review = SubjectAccessReview.empty();
     access.addTo(
         review.editSpec().setUser(user.name()).setUid(user.uid()).setGroups(user.groups()).setExtra(user.extra()));

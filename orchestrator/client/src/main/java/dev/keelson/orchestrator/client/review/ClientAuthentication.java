@@ -24,9 +24,9 @@ import java.util.function.Supplier;
  */
 public final class ClientAuthentication {
   /** The cache time of a valid token. A revoked token keeps working for this long. */
-  private static final Duration KNOWN = Duration.ofMinutes(1);
+  private static final Duration VALID_TTL = Duration.ofMinutes(1);
 
-  private static final Duration UNKNOWN = Duration.ofSeconds(10);
+  private static final Duration INVALID_TTL = Duration.ofSeconds(10);
 
   private final Supplier<ClientCertificates> certificates;
   private final ApiClient client;
@@ -69,7 +69,7 @@ public final class ClientAuthentication {
       return known.get();
     }
     var user = review(words[1]);
-    tokens.put(digest, user, user.isPresent() ? KNOWN : UNKNOWN);
+    tokens.put(digest, user, user.isPresent() ? VALID_TTL : INVALID_TTL);
     return user;
   }
 
