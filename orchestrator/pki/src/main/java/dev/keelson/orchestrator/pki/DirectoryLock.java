@@ -10,13 +10,13 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 
 /**
- * Lets only one server at a time change a directory, within this process and across processes. The lock ends with its
- * owner.
+ * Lets only one server at a time change a directory, within this process and across processes. The lock is released if
+ * its process dies.
  */
 record DirectoryLock(FileChannel channel) implements AutoCloseable {
   /** Waits for the lock, up to a limit. */
   static DirectoryLock take(Path directory) throws IOException {
-    make(directory);
+    createReadable(directory);
     var channel = FileChannel.open(directory.resolve(".lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
     try {
       if (!Wait.atMost(PkiLimits.LOCK_WAIT_MAX).every(PkiLimits.LOCK_RETRY).until(() -> tryLock(channel))) {
@@ -33,12 +33,12 @@ record DirectoryLock(FileChannel channel) implements AutoCloseable {
     }
   }
 
-  /** Certificates are for all, whatever the umask; keys have their own permissions. */
-  private static void make(Path directory) throws IOException {
+  /** Creates world-readable directories, whatever the umask. Keys have their own permissions. */
+  private static void createReadable(Path directory) throws IOException {
     if (!Files.isDirectory(directory)) {
       var parent = directory.toAbsolutePath().getParent();
       if (parent != null) {
-        make(parent);
+        createReadable(parent);
       }
       Files.createDirectories(directory);
       Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwxr-xr-x"));

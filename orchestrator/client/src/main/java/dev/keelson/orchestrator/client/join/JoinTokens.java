@@ -48,7 +48,7 @@ public final class JoinTokens {
   private final InstantSource clock;
 
   /**
-   * For one cluster.
+   * Creates an instance for one cluster.
    *
    * @param server the URL that {@code cluster-info} names
    * @param authorities the CAs of the API servers
@@ -61,14 +61,14 @@ public final class JoinTokens {
   }
 
   /**
-   * Makes a token valid, unless it is. The key of a server token is not stored.
+   * Registers a token, unless it is already registered. The key of a server token is not stored.
    *
    * @param lifetime zero for unlimited
    */
   public void register(JoinToken token, Duration lifetime) throws IOException {
-    make(Secret.TYPE, "kube-system", secret(token, lifetime));
-    admit();
-    introduce();
+    ensure(Secret.TYPE, "kube-system", secret(token, lifetime));
+    grantNodePermissions();
+    publishClusterInfo();
     sign(token);
   }
 
@@ -94,7 +94,7 @@ public final class JoinTokens {
     if (info.isEmpty()) {
       return;
     }
-    // With the signatures: a machine that finds an outdated one gives up, because it looks like a wrong token.
+    // Updates the signatures in the same write: a joining machine takes an outdated one for a wrong token.
     var patch = ConfigMap.empty();
     var data = patch.editData();
     data.put("kubeconfig", kubeconfig);
@@ -107,7 +107,7 @@ public final class JoinTokens {
     client.patch(ConfigMap.TYPE, INFO, Patch.merge(patch));
   }
 
-  /** Invalidates the node tokens that {@link #register} has made, and returns their number. */
+  /** Invalidates the node tokens that {@link #register} has created, and returns their number. */
   public int revokeNodeTokens() {
     var ids = secrets().stream().filter(secret -> value(secret, "description").equals(FOR_NODES))
         .map(secret -> value(secret, "token-id")).toList();
@@ -123,9 +123,9 @@ public final class JoinTokens {
     return new String(secret.data().getOrZero(key), StandardCharsets.UTF_8);
   }
 
-  /** Permits nodes to get a path that is no resource, with a role and a binding of that name. */
+  /** Permits nodes to get a non-resource URL, with a role and a binding of that name. */
   public void letNodesRead(String name, String path) {
-    make(ClusterRole.TYPE, "",
+    ensure(ClusterRole.TYPE, "",
         ClusterRole.empty().setMetadata(named(name)).setRules(List.of(Permissions.paths("get", path))));
     bind(name, name, "system:nodes");
   }
@@ -150,14 +150,14 @@ public final class JoinTokens {
   }
 
   /** Publishes the information for joining machines. */
-  private void introduce() throws IOException {
+  private void publishClusterInfo() throws IOException {
     var role = "keelson:cluster-info";
-    make(Role.TYPE, INFO.namespace(),
+    ensure(Role.TYPE, INFO.namespace(),
         Role.empty().setMetadata(named(role)).setRules(List.of(Permissions.toGet("configmaps", INFO.name()))));
-    make(RoleBinding.TYPE, INFO.namespace(), RoleBinding.empty().setMetadata(named(role))
+    ensure(RoleBinding.TYPE, INFO.namespace(), RoleBinding.empty().setMetadata(named(role))
         .setRoleRef(Permissions.roleRef(Role.TYPE, role))
         .setSubjects(List.of(Permissions.subject("User", "system:anonymous"))));
-    make(ConfigMap.TYPE, INFO.namespace(),
+    ensure(ConfigMap.TYPE, INFO.namespace(),
         ConfigMap.empty().setMetadata(named(INFO.name())).setData(Map.of("kubeconfig", kubeconfig())));
   }
 
@@ -169,7 +169,7 @@ public final class JoinTokens {
     return new YAMLMapper().writeValueAsString(kubeconfig.json());
   }
 
-  /** A controller does the same, but none runs for some seconds after a start or the loss of a server. */
+  /** Signs {@code cluster-info}. A controller does that too, but none runs for seconds after a start or failover. */
   private void sign(JoinToken token) {
     var data = client.get(ConfigMap.TYPE, INFO).data();
     var field = signatureField(token.id());
@@ -179,17 +179,17 @@ public final class JoinTokens {
     }
   }
 
-  private void admit() {
+  private void grantNodePermissions() {
     bind("keelson:nodes-ask", "system:node-bootstrapper", GROUP);
     bind("keelson:nodes-join", CSR_ROLES + "nodeclient", GROUP);
     bind("keelson:nodes-renew", CSR_ROLES + "selfnodeclient", "system:nodes");
-    make(ClusterRole.TYPE, "", joiningRole());
+    ensure(ClusterRole.TYPE, "", joiningRole());
     bind("keelson:joining", "keelson:joining", GROUP);
   }
 
   /**
-   * To see whether a node's name is taken, the servers' addresses, and the cluster's settings. The routes for servers
-   * check the token.
+   * Returns the role that lets a joining machine check whether its name is taken, and read the servers' addresses and
+   * the cluster's settings. The endpoints for joining servers check the token themselves.
    */
   private static ClusterRole joiningRole() {
     return ClusterRole.empty().setMetadata(named("keelson:joining")).setRules(List.of(
@@ -200,7 +200,7 @@ public final class JoinTokens {
   }
 
   private void bind(String name, String clusterRole, String group) {
-    make(ClusterRoleBinding.TYPE, "", ClusterRoleBinding.empty().setMetadata(named(name))
+    ensure(ClusterRoleBinding.TYPE, "", ClusterRoleBinding.empty().setMetadata(named(name))
         .setRoleRef(Permissions.roleRef(ClusterRole.TYPE, clusterRole))
         .setSubjects(List.of(Permissions.subject("Group", group))));
   }
@@ -209,8 +209,8 @@ public final class JoinTokens {
     return ObjectMeta.empty().setName(name);
   }
 
-  /** Unless it is there: then it may have been changed on purpose. */
-  private <T extends ApiObject> void make(ObjectType<T> type, String namespace, T object) {
+  /** Creates the object unless it exists, since an administrator may have changed it on purpose. */
+  private <T extends ApiObject> void ensure(ObjectType<T> type, String namespace, T object) {
     if (client.find(type, new ObjectKey(namespace, object.name())).isEmpty()) {
       client.createIfAbsent(type, namespace, object);
     }

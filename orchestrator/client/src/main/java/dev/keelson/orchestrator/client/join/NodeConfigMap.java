@@ -26,12 +26,11 @@ public record NodeConfigMap(ApiClient client, String name) {
     client.createIfAbsent(ConfigMap.TYPE, NAMESPACE, ConfigMap.empty().setMetadata(metadata()));
   }
 
-  /** Applies a merge patch. */
   public void patch(ConfigMap patch) {
     client.patch(ConfigMap.TYPE, new ObjectKey(NAMESPACE, name), Patch.merge(patch));
   }
 
-  /** Empty before the ConfigMap is created. */
+  /** Returns the entries; empty until the ConfigMap is created. */
   public MapView<String> entries() {
     try {
       return client.get(ConfigMap.TYPE, new ObjectKey(NAMESPACE, name)).data();

@@ -19,24 +19,24 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Finds the user of a request: by a client certificate, or by a token, which the API server reviews. Any thread;
- * blocks.
+ * Finds the user of a request: by a client certificate, or by a token, which the API server reviews. Thread-safe; calls
+ * block.
  */
 public final class ClientAuthentication {
-  /** So long a token that was withdrawn still opens. */
-  private static final Duration KNOWN = Duration.ofMinutes(1);
+  /** The cache time of a valid token. A revoked token keeps working for this long. */
+  private static final Duration VALID_TTL = Duration.ofMinutes(1);
 
-  private static final Duration UNKNOWN = Duration.ofSeconds(10);
+  private static final Duration INVALID_TTL = Duration.ofSeconds(10);
 
   private final Supplier<ClientCertificates> certificates;
   private final ApiClient client;
   private final AnswerCache<String, Optional<User>> tokens;
 
   /**
-   * For the clients of one server.
+   * Creates the authenticator of one server.
    *
-   * @param certificates by which they may identify themselves at the moment
-   * @param client with the right to create reviews of tokens
+   * @param certificates supplies the current verifier of client certificates
+   * @param client needs permission to create TokenReviews
    */
   public ClientAuthentication(Supplier<ClientCertificates> certificates, ApiClient client, InstantSource clock) {
     this.certificates = certificates;
@@ -69,7 +69,7 @@ public final class ClientAuthentication {
       return known.get();
     }
     var user = review(words[1]);
-    tokens.put(digest, user, user.isPresent() ? KNOWN : UNKNOWN);
+    tokens.put(digest, user, user.isPresent() ? VALID_TTL : INVALID_TTL);
     return user;
   }
 

@@ -12,13 +12,12 @@ import java.util.List;
  * @param transfer the id of the {@link Transfer} that the job is a step of
  */
 public record Job(String id, Kind kind, String transfer, List<Item> items, Repository repository, Peer peer) {
-  /** What the agent does. */
   public enum Kind {
     BACKUP,
     FORGET,
     /** Finds out which snapshots can be restored. Its result is a {@link Verdict} in JSON. */
     CHECK,
-    /** The same, by restoring one snapshot into a temporary directory. */
+    /** Checks one snapshot by restoring it into a temporary directory. */
     REHEARSE,
     /** Fills a staging directory from a snapshot. */
     RESTORE,
