@@ -105,7 +105,7 @@ public final class Main implements Callable<Integer> {
       HelpCommand.class,
       VersionCommand.class);
 
-  /** The commands that use others. */
+  /** The commands that need all other commands to be registered. */
   private static final Set<String> NEED_ALL = Set.of("help", "support-bundle");
 
   @Spec
@@ -128,7 +128,7 @@ public final class Main implements Callable<Integer> {
     System.exit(execute(List.of(args)));
   }
 
-  /** lib/train.sh runs {@code hollow} in place of the agent, and {@code status} in place of all commands. */
+  /** Loads classes for the AOT cache: lib/train.sh runs "hollow" for the agent, and "status" for all commands. */
   private static void loadForTraining(String command) throws IOException, InterruptedException {
     if (command.equals("hollow")) {
       ModuleClasses.load("agent", "serving");
@@ -161,7 +161,7 @@ public final class Main implements Callable<Integer> {
     return command.setParameterExceptionHandler(UsageMistakes::report).setExecutionExceptionHandler(Failures::report);
   }
 
-  /** Reading the flags of all commands takes a second, which is more than most of them need for their work. */
+  /** Returns the commands to register. Registering all takes picocli a second, longer than most commands run. */
   private static List<Class<?>> neededFor(String name) {
     var named = COMMANDS.stream().filter(type -> type.getAnnotation(Command.class).name().equals(name)).toList();
     return named.isEmpty() || NEED_ALL.contains(name) ? COMMANDS : named;

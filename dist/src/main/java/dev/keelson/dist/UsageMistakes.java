@@ -18,7 +18,7 @@ final class UsageMistakes {
   /** {@code keelson server} passes the words that it does not know to the parser of etcd's flags. */
   private static final String ETCD_HELP = ". See 'etcd --help'.";
   private static final Pattern UNDEFINED = Pattern.compile("flag provided but not defined: (\\S+)");
-  /** Flags of servers that one may expect of an agent. */
+  /** Server flags that users may mistakenly give to an agent. */
   private static final List<String> OF_THE_CLUSTER =
       List.of("--pod-network", "--disable-network-policy", "--disable-kube-proxy", "--disable");
 
@@ -69,7 +69,7 @@ final class UsageMistakes {
   }
 
   private static String suggestion(String word, Collection<String> known) {
-    if (word.matches("--?flannel-backend") && known.contains("--pod-network")) { // of k3s
+    if (word.matches("--?flannel-backend") && known.contains("--pod-network")) { // a k3s flag
       return " (did you mean --pod-network?)";
     }
     if (OF_THE_CLUSTER.contains(word)) {

@@ -1,7 +1,7 @@
 /**
  * The {@code keelson} program: the commands of all modules under one name.
  *
- * <p>Enter at {@link dev.keelson.dist.Main}. No state.
+ * <p>Start at {@link dev.keelson.dist.Main}. Runs on the main thread.
  *
  * <p>Must not know: how a command works.
  */

@@ -22,7 +22,7 @@ final class Browser {
       }
       return page.isPresent();
     } catch (IOException _) {
-      return false; // the user has the link
+      return false; // the link was printed too
     }
   }
 

@@ -87,7 +87,7 @@ public final class ConsoleCommand implements Callable<Integer> {
     return 0;
   }
 
-  /** The path and query of the link. Without a namespace, the console shows all, or one that the user may read. */
+  /** Returns the link's path and query. Without a namespace, the console shows all, or one that the user may read. */
   static String firstPage(Path kubeconfig, @Nullable String requested) throws IOException {
     var name = requested == null ? Kubeconfig.namespace(kubeconfig) : requested;
     if (!Names.label(name).isEmpty()) {
@@ -110,7 +110,7 @@ public final class ConsoleCommand implements Callable<Integer> {
     }
   }
 
-  /** Of the serving certificate, after it was verified with the kubeconfig's CA. */
+  /** Returns the SHA-256 of the serving certificate, after verifying it with the kubeconfig's CA. */
   private static String fingerprint(Kubeconfig config) throws IOException {
     var server = URI.create(config.server()).toURL();
     var host = server.getHost().replaceAll("[\\[\\]]", "");

@@ -1,6 +1,6 @@
 /**
- * The command {@code keelson console}. It is here because it works on the local cluster or on an installed one, whose
- * modules do not know each other. No state.
+ * The command {@code keelson console}. It is in this module because it supports both the local cluster and an installed
+ * one, whose modules are independent. Runs on the main thread.
  *
  * <p>Must not know: how sessions are stored, what the console shows.
  */

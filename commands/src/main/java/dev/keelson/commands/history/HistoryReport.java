@@ -41,7 +41,7 @@ final class HistoryReport {
     HistoryText.yaml(object(indexOf(revision))).forEach(out::println);
   }
 
-  /** What each of the newest changes did. */
+  /** Prints a diff for each of the newest changes. */
   void changes(int limit) {
     for (int index = Math.max(0, count() - limit); index < count(); index++) {
       change(index);

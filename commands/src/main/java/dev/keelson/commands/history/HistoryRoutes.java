@@ -14,7 +14,7 @@ import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.Optional;
 
-/** The routes of the history. Throws as the client does. */
+/** Calls the server's history endpoints, and passes on the exceptions of {@link ApiClient}. */
 final class HistoryRoutes {
   private static final String PATH = "/keelson/v1/history/";
 
@@ -33,7 +33,7 @@ final class HistoryRoutes {
     }
   }
 
-  /** The parameter for a value of {@code --since}; empty if it is not valid. A period ends at the server's time. */
+  /** Converts {@code --since} to a query parameter; empty if it is invalid. A period ends at the server's time. */
   static Optional<String> since(String text) {
     try {
       return Optional.of("&since=" + encode(Instant.parse(text).toString(), UTF_8));

@@ -30,7 +30,6 @@ public final class HistoryText {
     return aligned(HEAD, versions.stream().map(HistoryText::cells));
   }
 
-  /** For changes of several objects. */
   static List<String> tableWithObjects(List<JsonNode> changes) {
     return aligned(List.of("REVISION", "TIME", "OBJECT", "CHANGE", "USER"), changes.stream().map(version -> List.of(
         cell(version, "revision"), cell(version, "time"), object(version), change(version),
@@ -41,7 +40,7 @@ public final class HistoryText {
     return cause.isMissingNode() ? "" : " (" + cell(cause, "user") + " deleted " + object(cause) + ")";
   }
 
-  /** As kubectl prints it, and as the command accepts it. */
+  /** Formats an object's kind and name as kubectl prints them and as this command accepts them. */
   static String object(JsonNode reference) {
     var group = reference.path("group").asText().isEmpty() ? "" : "." + cell(reference, "group");
     return cell(reference, "kind").toLowerCase(Locale.ROOT) + group + "/" + cell(reference, "name");
@@ -55,7 +54,7 @@ public final class HistoryText {
     return rows.stream().map(row -> format.formatted(row.toArray()).stripTrailing()).toList();
   }
 
-  /** One line that introduces the diff of a change. */
+  /** Returns the heading for the diff of a change. */
   static String title(JsonNode version) {
     return "revision " + cell(version, "revision") + ": " + (version.has("user")
         ? change(version) + " by " + cell(version, "user") + " at " + cell(version, "time") : "not recorded");
@@ -65,7 +64,7 @@ public final class HistoryText {
     return printable(new String(YamlText.of(object), UTF_8)).lines().toList();
   }
 
-  /** Keeps line breaks. */
+  /** Escapes control characters, except line breaks and tabs. */
   static String printable(String text) {
     return CONTROL.matcher(text).replaceAll(found -> "\\\\x%02x".formatted((int) found.group().charAt(0)));
   }
@@ -75,8 +74,8 @@ public final class HistoryText {
   }
 
   /**
-   * A unified diff; an absent side is an object that does not exist. A version has the last status that it had, which
-   * its author has not written, so the status is compared only if nothing else differs.
+   * Returns a unified diff; an empty side means that the object does not exist. A version includes later status updates
+   * that its author did not write, so the status is compared only if nothing else differs.
    */
   static List<String> diff(Optional<ObjectNode> before, Optional<ObjectNode> after) {
     return diff(label(before), before, label(after), after);

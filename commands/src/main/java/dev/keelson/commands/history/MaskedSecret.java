@@ -5,12 +5,12 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 
 /** Hides the values of a Secret in a diff, which still shows which of them change. */
 final class MaskedSecret {
-  /** Holds the whole applied Secret. */
+  /** This annotation contains the whole Secret, so it is masked too. */
   private static final String LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration";
 
   private MaskedSecret() {}
 
-  /** A copy of {@code secret}. Values that {@code other} does not share are marked with {@code side}. */
+  /** Returns a masked copy of {@code secret}. Values that differ in {@code other} are marked with {@code side}. */
   static ObjectNode of(ObjectNode secret, JsonNode other, String side) {
     var copy = secret.deepCopy();
     if (copy.path("data") instanceof ObjectNode data) {

@@ -11,7 +11,7 @@ import java.util.Optional;
 
 /** Prints the changes in a namespace. */
 record NamespaceReport(ApiClient client, String namespace, PrintWriter out, PrintWriter err) {
-  /** The most that a server lists. */
+  /** The server's limit for one response. */
   private static final int CHANGES_MAX = 5_000;
 
   /** @param since a parameter of {@link HistoryRoutes#since}, or empty */

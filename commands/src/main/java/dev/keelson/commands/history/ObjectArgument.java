@@ -33,12 +33,12 @@ public record ObjectArgument(String kind, String name) {
     return Optional.of(new ObjectArgument(parts[0], parts[1]));
   }
 
-  /** The resource that kubectl would use. Throws a {@link UserError} if there is none. */
+  /** Returns the resource that kubectl would use. Throws a {@link UserError} if there is none. */
   public ServedResource resource(ApiClient client) {
     return find(client).orElseThrow(() -> new UserError(unknownKind()));
   }
 
-  /** Names the object for Keelson's own routes. The namespace is ignored for a cluster-scoped resource. */
+  /** Returns the query string that selects the object. The namespace is ignored for a cluster-scoped resource. */
   public String query(ApiClient client, String namespace) {
     var served = resource(client);
     return query(served.type().group(), served.type().plural(), served.namespaced() ? namespace : "");

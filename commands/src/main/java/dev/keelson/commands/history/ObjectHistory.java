@@ -7,7 +7,7 @@ import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.types.ApiObject;
 
 /**
- * The history of one object, as a server has it. Throws as the client does.
+ * Reads the history of one object from a server, and passes on the exceptions of {@link ApiClient}.
  *
  * @param subject names the object in errors, with the namespace that was searched
  */
@@ -24,7 +24,7 @@ record ObjectHistory(ApiClient client, String query, String subject) {
     }
     var group = object.group().orElseThrow(() -> new UserError(
         object.unknownKind() + ". If its CustomResourceDefinition was deleted, name it as PLURAL.GROUP"));
-    // Without its definition, the scope of a custom resource is not known.
+    // Without its CRD, the scope of a custom resource is not known.
     var namespaced = new ObjectHistory(client, object.query(group, object.word(), namespace), inNamespace);
     return namespaced.versions().path("versions").isEmpty()
         ? new ObjectHistory(client, object.query(group, object.word(), ""), inNamespace) : namespaced;
@@ -34,7 +34,7 @@ record ObjectHistory(ApiClient client, String query, String subject) {
     return HistoryRoutes.read(client, "versions", query);
   }
 
-  /** Without managedFields, as kubectl prints objects. */
+  /** Returns the object at a revision, without managedFields, as kubectl prints it. */
   ObjectNode object(String revision) {
     var object = HistoryRoutes.read(client, "object", query + "&revision=" + revision);
     ApiObject.of(object).editMetadata().removeManagedFields();

@@ -24,10 +24,9 @@ final class Undo {
   private final RestClient client;
   private final PrintWriter out;
   private final List<UndoStep> shown;
-  /** Plans a step again for the same changes, whereas "the newest" and "the last hour" move on. */
+  /** Builds a query that replans the same changes; "the newest" or "the last hour" could select others by then. */
   private final Function<UndoStep, String> fixedQuery;
 
-  /** Asks the user. */
   interface Confirmation {
     boolean agrees(String question) throws IOException;
   }
@@ -82,7 +81,7 @@ final class Undo {
     }
   }
 
-  /** A dry run creates nothing, so a pod's fails if an earlier step is to create its service account. */
+  /** Dry-runs a step. Tolerates a missing object, such as a service account, that an earlier step will create. */
   private void check(UndoStep step, List<UndoStep> all) {
     try {
       send(step, true);
@@ -111,7 +110,7 @@ final class Undo {
     }
   }
 
-  /** A status update is enough for a conflict, so it tries again as long as the effect stays the same. */
+  /** Retries after a conflict, which even a status update causes, as long as the step's effect stays the same. */
   private void send(UndoStep agreed, boolean dryRun) {
     var step = agreed;
     for (int attempt = 1; ; attempt++) {

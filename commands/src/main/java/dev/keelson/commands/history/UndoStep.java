@@ -32,7 +32,7 @@ record UndoStep(JsonNode json) {
     return !json.path("conflicts").isEmpty();
   }
 
-  /** Whether it creates the object that another step was refused for lack of. */
+  /** Whether this step creates the object that the refusal reports as missing. */
   boolean resolves(Refusal refusal) {
     return json.path("action").asText().equals("create")
         && refusal.text().contains("\"" + json.at("/object/name").asText() + "\" not found");
@@ -47,7 +47,7 @@ record UndoStep(JsonNode json) {
         sentences("conflicts", "Conflict: "), sentences("warnings", "Warning: ")).flatMap(lines -> lines).toList();
   }
 
-  /** Whether it does what the user has agreed to with {@code shown}. Other fields may differ. */
+  /** Whether this step has the same effect as the one that the user confirmed. Other fields may differ. */
   boolean hasEffectOf(UndoStep shown) {
     return Stream.of("object", "action", "conflicts").allMatch(field -> json.path(field).equals(shown.json.path(field)))
         && changedLines().equals(shown.changedLines());
@@ -73,7 +73,7 @@ record UndoStep(JsonNode json) {
     return new Transport.Request(method, target, "application/json", JsonText.compact(body));
   }
 
-  /** With a body, a deletion takes all options from there. */
+  /** Returns the DeleteOptions. The server ignores query options when a DELETE has a body. */
   private JsonNode deletion(boolean dryRun) {
     var live = ApiObject.of(json.path("live"));
     var options = DeleteOptions.empty().setPropagationPolicy("Background");
@@ -85,7 +85,7 @@ record UndoStep(JsonNode json) {
     return diff(side("live"), side("result")).filter(line -> line.startsWith("+") || line.startsWith("-")).toList();
   }
 
-  /** A plan can include Secrets that the user has not asked to see. */
+  /** Masks Secrets, because a plan can include some that the user has not asked to see. */
   private Stream<String> shownDiff() {
     if (!json.at("/object/group").asText().isEmpty() || !json.at("/object/resource").asText().equals("secrets")) {
       return diff(side("live"), side("result"));

@@ -1,6 +1,6 @@
 /**
- * The command {@code keelson history}. It is here because it works on the local cluster or on an installed one, whose
- * modules do not know each other. No state.
+ * The command {@code keelson history}. It is in this module because it supports both the local cluster and an installed
+ * one, whose modules are independent. Start at {@link HistoryCommand}. Runs on the main thread.
  *
  * <p>Must not know: how the history is stored.
  */

@@ -44,7 +44,7 @@ public final class ImagesCommand implements Callable<Integer> {
   @Mixin
   private DirectoryOption directory = new DirectoryOption();
 
-  /** For {@code ./dev images}, which needs no cluster. */
+  /** Used by {@code ./dev images}, which needs no cluster. */
   @Option(names = "--storage", paramLabel = "DIRECTORY", hidden = true,
       description = "Build the sample images in this storage of a docker-registry, and list its images.")
   private @Nullable Path storage;

@@ -14,7 +14,7 @@ import java.util.Optional;
 final class Targets {
   private Targets() {}
 
-  /** A local cluster that is named or runs comes first, then this machine's node, then a stopped local cluster. */
+  /** Prefers a named or running local cluster, then this machine's node, then a stopped local cluster. */
   static Optional<ImageTarget> find(DirectoryOption directory) {
     if (directory.given().isPresent()) {
       return Optional.of(ImageTarget.of(directory.require()));
@@ -29,7 +29,7 @@ final class Targets {
   }
 
   static ImageTarget require(DirectoryOption directory) {
-    // Of a cluster with hollow nodes, ImageTarget says why it takes no images.
+    // For a cluster of hollow nodes, ImageTarget.of throws an error that explains why it takes no images.
     return find(directory).or(() -> directory.find().map(ImageTarget::of)).orElseThrow(() -> new UserError(
         "this machine has neither a local cluster nor a node: run \"sudo keelson up\" or \"sudo keelson init\" first"));
   }

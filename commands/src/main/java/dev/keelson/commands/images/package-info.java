@@ -1,6 +1,6 @@
 /**
- * The command {@code keelson images}. It is here because it works on the local cluster or on a machine that was set up
- * by {@code keelson init} or {@code join}, whose modules do not know each other. No state.
+ * The command {@code keelson images}. It is in this module because it supports both the local cluster and an installed
+ * one, whose modules are independent. Start at {@link ImagesCommand}. Runs on the main thread.
  *
  * <p>Must not know: the formats of archives and registries.
  */

@@ -23,7 +23,7 @@ import java.util.Optional;
 /**
  * What {@code keelson why} has found.
  *
- * @param subject what was checked, as in a sentence
+ * @param subject what was checked, worded for use in a sentence
  * @param document the server's diagnosis, and under {@code cluster} the problems of members and nodes
  */
 record WhyReport(String subject, ObjectNode document) {
@@ -117,7 +117,7 @@ record WhyReport(String subject, ObjectNode document) {
     return document.path("findings").size() + document.path("cluster").size();
   }
 
-  /** Few users may read everything, but without pods a verdict means too little. */
+  /** Returns the verdict. Few users may read everything, so among forbidden resources only pods make it unknown. */
   Health health() {
     if (problems() > 0) {
       return Health.DEGRADED;

@@ -1,5 +1,6 @@
 /**
- * The command {@code keelson why}. It prints a server's diagnosis, and the health of members and nodes. No state.
+ * The command {@code keelson why}. It prints a server's diagnosis, and the health of members and nodes. Start at
+ * {@link WhyCommand}. Runs on the main thread.
  *
  * <p>Must not know: the checks.
  */

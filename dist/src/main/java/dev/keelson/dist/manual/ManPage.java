@@ -50,7 +50,7 @@ record ManPage(String version, String date) {
     return ".TP\n\\fB" + escape(label) + "\\fR\n" + escape(text).strip() + "\n";
   }
 
-  /** Flags must keep their ASCII hyphens, and a line that starts with a dot or an apostrophe would be a request. */
+  /** Flags must keep their ASCII hyphens, and a line that starts with a dot or a quote would be a roff request. */
   private static String escape(String text) {
     return text.replace("\\", "\\e").replace("-", "\\-").replace("'", "\\(aq").replaceAll("(?m)^\\.", "\\\\&.");
   }

@@ -39,7 +39,7 @@ public final class Manual {
     Files.writeString(file, text);
   }
 
-  /** Those that the help lists, each once however many aliases it has. */
+  /** Returns the visible subcommands, without duplicates for aliases. */
   static List<CommandSpec> subcommands(CommandSpec command) {
     return command.subcommands().values().stream().map(CommandLine::getCommandSpec)
         .filter(subcommand -> !subcommand.usageMessage().hidden()).distinct().toList();

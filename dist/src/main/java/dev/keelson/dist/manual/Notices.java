@@ -18,7 +18,7 @@ public final class Notices {
   private static final Pattern LEGAL_FILE = Pattern.compile("(?i).*(licen[sc]e|notice|copying)[^/.]*(\\.txt|\\.md)?");
 
   private final StringBuilder summary = new StringBuilder("Keelson includes the following third-party software.\n");
-  /** Each text once, with the places that it comes from. */
+  /** Maps each distinct license text to the places where it was found. */
   private final Map<String, List<String>> texts = new LinkedHashMap<>();
 
   private Notices() {}

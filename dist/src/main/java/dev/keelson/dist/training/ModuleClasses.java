@@ -6,7 +6,7 @@ import java.util.jar.JarFile;
 import java.util.regex.Pattern;
 import java.util.zip.ZipEntry;
 
-/** Puts classes into an AOT cache that a training cannot run, because it has neither root nor containers. */
+/** Adds classes to the AOT cache that a training run cannot execute, because it has neither root nor containers. */
 public final class ModuleClasses {
   private static final Pattern CLASS = Pattern.compile("([\\w$]+/[\\w$/]+)\\.class");
 

@@ -32,9 +32,10 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Sends a cluster the frequent requests, from one client and from many, with and without watchers, while the member in
- * training is the leader and while it follows. Java optimizes for the branches that a profile has seen, and a profile
- * ends when its method is compiled. So the cases alternate in short rounds.
+ * Sends common etcd requests to a cluster to train the AOT cache: from one client and from many, with and without
+ * watchers, and with the trained member as leader and as follower. The cases alternate in short rounds, because the JIT
+ * optimizes for the branches it has seen and stops profiling a method once it is compiled. The main thread runs the
+ * rounds, with one thread per client.
  */
 public final class StoreRequests {
   private static final int ROUNDS = 12;
@@ -126,7 +127,7 @@ public final class StoreRequests {
     streams.forEach(stream -> stream.cancel("the round is over", null));
   }
 
-  /** As the API server lists and counts objects. Both go over all keys, because a page comes with the total count. */
+  /** Lists and counts as the API server does. Both scan all keys, because a page includes the total count. */
   private void sendLists() {
     var kv = KVGrpc.newBlockingStub(channels.getFirst()).withDeadlineAfter(TIMEOUT_SECONDS, TimeUnit.SECONDS);
     var all = RangeRequest.newBuilder()
