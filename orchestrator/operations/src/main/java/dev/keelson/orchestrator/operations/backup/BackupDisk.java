@@ -19,7 +19,7 @@ record BackupDisk(String directory, String mountPoint) {
         .max(Comparator.comparingInt(String::length)).orElse("/"));
   }
 
-  /** Whether that directory is this one, and its file system is not mounted. */
+  /** Whether {@code target} is the recorded directory and its file system is not mounted. */
   boolean isMissingFor(Path target) throws IOException {
     return directory.equals(target.toString()) && !mountPoint.equals("/") && !mountPoints().contains(mountPoint);
   }

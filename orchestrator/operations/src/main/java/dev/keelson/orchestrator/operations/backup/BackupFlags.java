@@ -48,12 +48,12 @@ public final class BackupFlags {
     return volumes.isGiven();
   }
 
-  /** Whether a flag is given that has no meaning for a single file. */
+  /** Whether a directory, a retention count or an S3 URL is given. These make no sense for a single file. */
   public boolean namesTarget() {
     return directory != null || keep != null || s3Url != null;
   }
 
-  /** These flags, and for each that is not given, that of {@code defaults}. */
+  /** Returns these flags, with the missing ones taken from {@code defaults}. */
   public BackupFlags or(BackupFlags defaults) {
     var merged = new BackupFlags();
     merged.directory = directory == null ? defaults.directory : directory;

@@ -7,11 +7,12 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * The locks of one server's backups. That of the store is given up while volumes are worked on, whose time the authors
- * of pods decide, so that a backup without volumes never waits for one. One thread.
+ * Holds the two file locks of a server's backups: one for volumes and one for the store. The store lock is released
+ * during work on volumes, whose duration depends on users' pods, so that a store-only backup never waits for it. Only
+ * the thread of the owning {@link Saver} uses it.
  */
 final class BackupLocks {
-  /** Its holders only write and upload one file. */
+  /** A holder of the store lock only writes and uploads one file. */
   private static final Duration STORE_WAIT_MAX = Duration.ofHours(1);
 
   private final BackupState state;
@@ -21,7 +22,7 @@ final class BackupLocks {
     this.state = state;
   }
 
-  /** Empty if another backup has held one of them for all that time. */
+  /** Acquires the locks; empty if another backup still holds one after {@code limit}. */
   Optional<Closeable> take(boolean withVolumes, Duration limit) throws IOException, InterruptedException {
     var volumes = withVolumes ? state.lock("volumes-lock", limit) : Optional.<Closeable>of(() -> { });
     if (volumes.isEmpty()) {
@@ -41,7 +42,7 @@ final class BackupLocks {
     });
   }
 
-  /** Returns whether it was held. */
+  /** Releases the store lock, and returns whether it was held. */
   boolean leaveStore() throws IOException {
     var held = store;
     store = Optional.empty();

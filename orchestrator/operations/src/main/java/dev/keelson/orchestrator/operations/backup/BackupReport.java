@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.ToLongFunction;
 
-/** The state of a server's backups, as metrics and for {@code keelson status}. Any thread. */
+/** Reports the state of a server's backups, as metrics and for {@code keelson status}. Thread-safe. */
 record BackupReport(Schedule schedule, InstantSource clock) {
   void addTo(ObjectNode report) {
     var backup = report.putObject("backup").put("intervalSeconds", schedule.interval().toSeconds())
@@ -33,7 +33,7 @@ record BackupReport(Schedule schedule, InstantSource clock) {
             () -> schedule.failure().isPresent() || schedule.isOverdue() ? 1 : 0));
   }
 
-  /** Has no sample before the first backup. */
+  /** Returns a gauge that has no sample before the first backup. */
   private Family ofLastGood(String name, String help, ToLongFunction<Good> value) {
     return Family.labelled(name, Family.Kind.GAUGE, help, () -> schedule.lastGood()
         .map(good -> Map.of(Map.<String, String>of(), (double) value.applyAsLong(good))).orElse(Map.of()));

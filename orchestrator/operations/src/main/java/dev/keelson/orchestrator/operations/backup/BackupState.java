@@ -20,14 +20,15 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * {@code DATA-DIR/member/backup}: the outcome of the last backups, the {@link NamedFiles}, the locks, and temporary
- * files. It is deleted with the member, so a new or restored one takes a backup at once.
+ * Reads and writes {@code DATA-DIR/member/backup}: the outcome of the last backups, the {@link NamedFiles}, the locks,
+ * and temporary files. The directory is deleted with the member, so a new or restored member takes a backup at once.
+ * Keeps no state in memory; any thread may read.
  */
 public final class BackupState {
-  /** In the data directory itself, where it survives a repair or restore. */
+  /** This file is directly in the data directory, where it survives a repair or restore. */
   public static final String IDENTITY = "backup-identity.json";
 
-  /** Earlier releases remember only one directory. */
+  /** The file of earlier releases, which recorded the disk of only one directory. */
   private static final String ONLY_DISK = "disk.json";
   private static final String ATTEMPT = "attempt.json";
   private static final String REHEARSAL = "rehearsal.json";
@@ -39,14 +40,14 @@ public final class BackupState {
   private final Path directory;
 
   /**
-   * A backup that was read back.
+   * A backup that was verified by reading it back.
    *
-   * @param fingerprint of its secret, keys and targets
+   * @param fingerprint a hash of its secret, keys and targets
    */
   public record Good(Manifest manifest, String file, long bytes, String fingerprint) {}
 
   /**
-   * An attempt after which none has succeeded.
+   * A failed attempt with no success since.
    *
    * @param saved whether the backup is in its directory, and only its upload or the deletion of old ones failed
    */
@@ -84,7 +85,7 @@ public final class BackupState {
     return read(LAST_CHECKED, Good.class);
   }
 
-  /** To be called before an unchecked backup becomes the last good one. */
+  /** Remembers the last good backup as checked. Call it before an unchecked backup replaces that one. */
   void keepLastChecked() throws IOException {
     var good = lastGood();
     if (good.isPresent() && lastChecked().isEmpty()) {
@@ -109,7 +110,7 @@ public final class BackupState {
     return read("failure.json", Failure.class);
   }
 
-  /** For the holder of the lock. */
+  /** Returns the directory for temporary files. The caller must hold the lock. */
   public Path scratch() {
     return directory.resolve("scratch");
   }
@@ -118,14 +119,14 @@ public final class BackupState {
     return read(INCOMPLETE, Incomplete.class);
   }
 
-  /** Tells this server from all others, also from one that was restored elsewhere. For the holder of the lock. */
+  /** Returns an ID unique to this server; a copy restored elsewhere gets another. The caller must hold the lock. */
   String identity() throws IOException {
     return randomId(member.resolveSibling(IDENTITY));
   }
 
   /**
-   * Marks snapshots until every chosen volume has a new one, so that those of killed backups can be found. It does not
-   * survive a restore, after which the catalog lacks snapshots that later backups need.
+   * Returns the ID that tags snapshots until every chosen volume has a new one, so that snapshots of killed backups can
+   * be found. The ID does not survive a restore, after which the catalog lacks snapshots that later backups need.
    */
   String attempt() throws IOException {
     createDirectory();
@@ -211,7 +212,7 @@ public final class BackupState {
     }
   }
 
-  /** Empty if another backup of this server holds it for all that time. The lock ends with its process. */
+  /** Takes a file lock, released at the latest when the process exits; empty if it is busy for {@code limit}. */
   Optional<Closeable> lock(String name, Duration limit) throws IOException, InterruptedException {
     createDirectory();
     var file = directory.resolve(name);
@@ -237,7 +238,7 @@ public final class BackupState {
     }
   }
 
-  /** Root may back up a server that another user runs. */
+  /** Gives the file to the server's user, because root may back up a server that another user runs. */
   private void giveToServer(Path file) throws IOException {
     if (!Files.getOwner(file).equals(Files.getOwner(member))) {
       Files.setOwner(file, Files.getOwner(member));

@@ -8,7 +8,7 @@ import java.nio.file.Path;
 /**
  * Keeps a backup from filling the disk of the store, which would then refuse all writes.
  *
- * @param reserveBytes must stay free there
+ * @param reserveBytes the space that must stay free on that disk
  */
 public record DiskSpace(Path dataDirectory, long reserveBytes) {
   /** The store raises its alarm at 128 MiB. */

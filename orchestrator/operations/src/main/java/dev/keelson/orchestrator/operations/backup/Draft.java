@@ -17,7 +17,10 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/** A backup that is being written, under a hidden name. Closing deletes it, unless it has been given its name. */
+/**
+ * A backup file that is being written under a hidden name. Closing deletes it unless {@link #keepAs} was called. Only
+ * the thread that takes the backup uses it.
+ */
 final class Draft extends OutputStream {
   private static final long PROGRESS_BYTES = 128L << 20;
 
@@ -84,7 +87,7 @@ final class Draft extends OutputStream {
     }
   }
 
-  /** Renames it durably; replaces no file. */
+  /** Renames the draft durably. Never replaces an existing file. */
   Path keepAs(String name) throws IOException {
     var kept = directory.resolve(name);
     AtomicFile.commitNew(file, kept);

@@ -12,8 +12,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * Waits for work on volumes, and has the store saved whenever that is due meanwhile. The work gets its own thread,
- * because agents cancel a job that is not polled while the store is written.
+ * Waits for work on volumes, and saves the store periodically while it waits. The work runs on its own thread, because
+ * it must keep polling while the store is written: agents cancel a job that is not polled.
  *
  * @param first the time until the store is saved for the first time
  */
@@ -24,7 +24,9 @@ record Meanwhile(BackupLocks locks, Duration first, Duration period, Task saveSt
     void run() throws InterruptedException;
   }
 
-  /** @param interval of the schedule; zero for a command */
+  /**
+   * @param interval the backup interval; zero for a manual backup
+   */
   static Meanwhile beforeBackup(BackupLocks locks, Duration patience, Duration interval, Task saveStore) {
     return new Meanwhile(locks, patience, period(interval), saveStore);
   }

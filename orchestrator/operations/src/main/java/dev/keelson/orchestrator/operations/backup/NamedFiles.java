@@ -16,7 +16,7 @@ import picocli.CommandLine.Model.CommandSpec;
  * The files that a server's flags name, and without which it would not start on another machine. The server records
  * them when it starts, because only it knows the flags that it has inherited from its cluster.
  *
- * @param paths absolute
+ * @param paths absolute paths
  */
 public record NamedFiles(List<String> paths) {
   static final NamedFiles NONE = new NamedFiles(List.of());
@@ -33,7 +33,7 @@ public record NamedFiles(List<String> paths) {
     return INPUT.matcher(name).matches();
   }
 
-  /** {@code server} has parsed its command line; the flags of its member are the unmatched ones. */
+  /** Collects the files from the server's parsed command line. Its unmatched arguments are the store's flags. */
   static NamedFiles of(CommandSpec server) {
     var own = server.options().stream().filter(option -> isInput(option.longestName().substring(2)))
         .flatMap(option -> option.getValue() instanceof List<?> items ? items.stream()
@@ -45,7 +45,7 @@ public record NamedFiles(List<String> paths) {
         Stream.concat(own, ofMember).map(path -> path.toAbsolutePath().normalize().toString()).distinct().toList());
   }
 
-  /** As in {@link dev.keelson.orchestrator.operations.backup.file.Contents#named}. */
+  /** Reads the files, in the form of {@link dev.keelson.orchestrator.operations.backup.file.Contents#named}. */
   Map<String, String> read(Path certDir) {
     var pki = certDir.toAbsolutePath().normalize();
     var texts = new HashMap<String, String>();
@@ -56,7 +56,8 @@ public record NamedFiles(List<String> paths) {
           texts.put(name, TextFile.read(file).text());
         }
       } catch (IOException unreadable) {
-        // A backup without this file is better than none; a restore asks for the file. But see SecretKeys.
+        // A backup without this file is better than none; a restore asks for the file. SecretKeys still fails the
+        // backup if an encryption key is missing.
       }
     }
     return texts;

@@ -9,29 +9,33 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * Decides the steps of one backup from the outcome of each before it. Pure.
+ * Decides the steps of one backup from the outcome of the previous step. Has no side effects.
  *
- * @param reuse how old the results of failed attempts may be for this one to keep them
+ * @param reuse the maximum age of a failed attempt's results that this attempt reuses
  * @param failing whether the last attempt has failed
  */
 record SavePlan(Volumes volumes, String reason, Duration reuse, Optional<Good> lastGood, boolean failing) {
   /** What the backup does about volumes. */
   enum Volumes { NONE_CHOSEN, SKIPPED, INCLUDED }
 
-  /** What a backup of the store has of the chosen volumes. */
+  /** How completely a backup of the store covers the chosen volumes. */
   sealed interface Coverage {}
 
   record Complete() implements Coverage {}
 
   record StoreOnly() implements Coverage {}
 
-  /** @param claims with the cause */
+  /**
+   * @param claims the missing claims and the cause, as text
+   */
   record Lacking(String claims) implements Coverage {}
 
   /** What to do next. */
   sealed interface Step {}
 
-  /** @param since later copies are kept */
+  /**
+   * @param since copies made after this moment are reused
+   */
   record CopyVolumes(Moment since) implements Step {}
 
   record SaveStore(String reason, Coverage coverage) implements Step {}
@@ -39,7 +43,9 @@ record SavePlan(Volumes volumes, String reason, Duration reuse, Optional<Good> l
   /** Uploads the backup, checks the volumes' repositories, and deletes what is old. */
   record Distribute(Good backup, Coverage coverage) implements Step {}
 
-  /** @param endsFailure whether it makes up for earlier attempts */
+  /**
+   * @param endsFailure whether the recorded failure is cleared
+   */
   record Succeed(Good backup, boolean endsFailure) implements Step {}
 
   /** @param saved see {@link BackupState.Failure} */
@@ -52,10 +58,10 @@ record SavePlan(Volumes volumes, String reason, Duration reuse, Optional<Good> l
 
   record NotDistributed(String cause) implements Distribution {}
 
-  /** It was distributed, but snapshots of volumes have turned out to be lost. */
+  /** The backup was uploaded, but the check found that volume snapshots are lost. */
   record FoundLoss(String loss) implements Distribution {}
 
-  /** The volumes come first, so that the store has their catalog. */
+  /** Returns the first step. Volumes are copied first, so that the saved store contains their catalog. */
   Step first(Instant now) {
     return switch (volumes) {
       case NONE_CHOSEN -> new SaveStore(reason, new Complete());
@@ -70,7 +76,8 @@ record SavePlan(Volumes volumes, String reason, Duration reuse, Optional<Good> l
   }
 
   /**
-   * A node that is down must not stop the store's backups. But one for each retry would push the older ones out.
+   * Saves the store even if volumes are missing, because a node that is down must not stop its backups. Reuses a recent
+   * incomplete backup, because a new one for each retry would push older backups out of retention.
    *
    * @param earlier the last incomplete backup, if it still exists and has the present secret, keys and targets
    */

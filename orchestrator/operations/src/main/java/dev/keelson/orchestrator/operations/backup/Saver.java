@@ -33,10 +33,10 @@ import java.util.stream.Stream;
 
 /**
  * Takes backups of one server, by carrying out the steps of a {@link SavePlan}. The caller holds {@link #lock}. Bad
- * input is a {@link UserError}. One thread.
+ * input is a {@link UserError}. An instance is used by one thread: the worker "backup", or a command's main thread.
  */
 public final class Saver {
-  /** For how long the store's backup waits for volumes. */
+  /** How long the store's backup waits for volumes. */
   static final Duration PATIENCE = Duration.ofMinutes(10);
 
   private final StoreWriter writer;
@@ -55,14 +55,14 @@ public final class Saver {
   public record Saved(Manifest manifest, String location, long bytes) {}
 
   /**
-   * What is asked for.
+   * The parameters of one backup.
    *
-   * @param asConfigured false if the targets are not the server's own, so that the outcome is not its problem
-   * @param interval of the schedule; zero for a command
+   * @param asConfigured whether the targets are the server's own; only then is the outcome recorded as its status
+   * @param interval the backup interval; zero for a manual backup
    */
   private record Order(BackupFlags targets, boolean asConfigured, Duration interval) {}
 
-  /** Skips volumes. If some are chosen, its backups therefore do not count as good. */
+  /** Creates a saver that skips volumes. If any are chosen, its backups do not count as good. */
   public Saver(ServerFiles files, Source source, DiskSpace space, InstantSource clock, Consumer<String> progress) {
     this(new StoreWriter(files, source, space, clock, progress), Optional.empty(), PATIENCE);
   }
@@ -75,7 +75,7 @@ public final class Saver {
     this.locks = new BackupLocks(state);
   }
 
-  /** A saver that backs up the chosen volumes. */
+  /** Returns a saver that also backs up the chosen volumes. */
   public Saver with(VolumeBackups backups) {
     return with(backups, PATIENCE);
   }
@@ -89,7 +89,7 @@ public final class Saver {
     return locks.take(volumes.isPresent(), limit).orElseThrow(BackupLocks::busy);
   }
 
-  /** Empty if another backup takes longer than the store may wait. */
+  /** Takes the lock; empty if another backup holds it longer than the store's backup may wait. */
   Optional<Closeable> tryLock() throws IOException, InterruptedException {
     return locks.take(volumes.isPresent(), patience);
   }
@@ -97,13 +97,15 @@ public final class Saver {
   /**
    * Saves a backup in the directory, uploads it, deletes old ones, and records the outcome.
    *
-   * @param asConfigured false if the targets are not the server's own, so that a failure is not its problem
+   * @param asConfigured whether the targets are the server's own; only then is a failure recorded as its status
    */
   public Saved save(BackupFlags targets, String reason, boolean asConfigured) throws InterruptedException {
     return save(targets, reason, asConfigured, Duration.ZERO);
   }
 
-  /** @param interval of the schedule */
+  /**
+   * @param interval the backup interval; zero for a manual backup
+   */
   Saved save(BackupFlags targets, String reason, boolean asConfigured, Duration interval) throws InterruptedException {
     var plan = plan(targets, reason, interval);
     return run(plan, plan.first(writer.clock().instant()), new Order(targets, asConfigured, interval));
@@ -176,7 +178,10 @@ public final class Saver {
     return lacking;
   }
 
-  /** Neither a backup to other targets nor a cluster that was restored for a drill may delete the schedule's copies. */
+  /**
+   * Returns the ID that owns the volume copies. It depends on the server and the targets, so that neither a backup to
+   * other targets nor a cluster restored for a drill deletes the schedule's copies.
+   */
   private String owner(BackupFlags targets) throws IOException {
     return UUID.nameUUIDFromBytes(Records.encode(List.of(state.identity(), targets.directory().location(""),
         targets.s3Folder().map(S3Url::toString).orElse("")))).toString();
@@ -317,7 +322,7 @@ public final class Saver {
         () -> saveInterim(order.targets(), Instant.ofEpochSecond(own.volumesSince())));
   }
 
-  /** Empty if the volumes are to be left alone. */
+  /** Returns the retained backups whose volume copies must stay; empty if volumes must not be checked or pruned. */
   private Optional<VolumeBackups.Series> series(Order order, Manifest own) throws IOException {
     var targets = order.targets();
     if (volumes.isEmpty() || targets.volumes().isEmpty()) {

@@ -21,13 +21,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Decides when a server takes a backup. It goes by the time of the last good one, which is on disk, so restarts do not
- * postpone the next. The worker "backup" calls {@link #tick}; any thread may read.
+ * Decides when a server takes a backup. The time of the last good backup is on disk, so restarts do not postpone the
+ * next. The worker "backup" calls {@link #tick}; any thread may read.
  */
 final class Schedule {
   private static final Logger LOG = LoggerFactory.getLogger(Schedule.class);
 
-  /** A brief fault should not leave the cluster degraded for minutes. A retry comes with the next tick after that. */
+  /** A brief fault should not leave the cluster degraded for minutes. The first tick after the delay retries. */
   private static final Backoff RETRIES = new Backoff(Duration.ofSeconds(30), Duration.ofMinutes(5));
   /** How long a backup may be due before that is a problem. */
   private static final Duration GRACE = Duration.ofHours(1);
@@ -42,7 +42,7 @@ final class Schedule {
   private int failuresInARow;
   private Optional<Instant> interim = Optional.empty();
   private volatile @Nullable Instant dueSince;
-  /** A failure that is not on disk, because that is full. */
+  /** A failure that could not be written, because the disk is full. */
   private volatile @Nullable Failure unrecorded;
 
   /** {@code failures} gets the message of each failed attempt, also of {@code keelson backup save}. */
@@ -83,7 +83,7 @@ final class Schedule {
     return since != null && clock.instant().isAfter(since.plus(GRACE));
   }
 
-  /** Does what is due. */
+  /** Takes a backup or retries a failed one, if that is due. */
   void tick() throws InterruptedException {
     report();
     var due = reason();
@@ -143,7 +143,7 @@ final class Schedule {
     return saver.fingerprint(targets).filter(now -> !now.equals(last.get().fingerprint())).map(_ -> "change");
   }
 
-  /** Also if the clock has been set back by that much. */
+  /** Whether the time has passed, or the clock was set back by as much. */
   private boolean hasPassed(Duration time, Instant since) {
     return Duration.between(since, clock.instant()).abs().compareTo(time) >= 0;
   }

@@ -37,7 +37,7 @@ public final class ScheduleFlags {
   @Spec(Spec.Target.MIXEE)
   private @Nullable CommandSpec server;
 
-  /** Parses those of a server's flags that are about backups. Each has the form {@code --NAME=VALUE}. */
+  /** Parses the backup flags among a server's flags. Each has the form {@code --NAME=VALUE}. */
   public static ScheduleFlags among(List<String> flags) {
     return CommandLine.populateCommand(
         new ScheduleFlags(), flags.stream().filter(flag -> flag.startsWith("--backup-")).toArray(String[]::new));

@@ -21,12 +21,12 @@ import org.slf4j.LoggerFactory;
 /**
  * Runs the {@link Schedule} in {@code keelson server}, and publishes its state.
  *
- * @param name the server's, which is also that of its node
+ * @param name the name of the server and of its node
  */
 public record ScheduledBackups(ScheduleFlags flags, ServerFiles files, String name, InstantSource clock) {
   private static final Logger LOG = LoggerFactory.getLogger(ScheduledBackups.class);
 
-  /** Also the time from the start to the first backup, which would otherwise slow the start down. */
+  /** The time between checks. It also delays the first backup, which would otherwise slow down startup. */
   private static final Duration TICK = Duration.ofMinutes(1);
 
   public void start(RunningMember member, ApiServer server, Closer closing) {

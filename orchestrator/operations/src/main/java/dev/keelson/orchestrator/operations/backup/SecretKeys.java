@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 
-/** Checks that a backup can decrypt its Secrets. A running server has its keys in memory, and misses no file. */
+/** Checks that a backup can decrypt its Secrets. A running server would not notice a missing key file. */
 final class SecretKeys {
   private static final String SECRETS = "/registry/secrets/";
   private static final String AFTER_SECRETS = "/registry/secrets0";
@@ -37,7 +37,7 @@ final class SecretKeys {
     });
   }
 
-  /** The keys that a backup has, after a look at each of its Secrets. */
+  /** Matches each Secret in a backup against the backup's encryption keys. */
   static KeySearch search(Contents contents, StoreState store) {
     return search(texts(contents), store);
   }
@@ -54,7 +54,7 @@ final class SecretKeys {
     return texts;
   }
 
-  /** Empty for the other files that flags name, and for a damaged one. */
+  /** Parses an encryption configuration; empty if the text is another kind of file, or is damaged. */
   private static Stream<EncryptionConfig> config(String text) {
     try {
       return text.contains("providers") ? Stream.of(EncryptionConfig.parse(new TextFile("", text))) : Stream.empty();

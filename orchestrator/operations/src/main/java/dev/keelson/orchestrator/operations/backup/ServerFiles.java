@@ -26,16 +26,16 @@ import java.util.Optional;
  */
 public record ServerFiles(Path dataDirectory, Path certDir, Optional<Path> config, Optional<Path> passphrase) {
   private static final String CONFIG = "config.yaml";
-  /** A server that has joined has its {@code --tls-san} only there. */
+  /** The only place where a joined server keeps its {@code --tls-san}. */
   private static final String INHERITED_NAMES = "apiserver.san";
 
-  /** What encrypts the next backup; empty if that is the server token, and the server has none. */
+  /** Returns the secret for the next backup; empty if that is the server token, and the server has none. */
   public Optional<BackupSecret> secret() throws IOException {
     return passphrase.isPresent() ? passphrase.map(BackupSecret::ofPassphraseFile)
         : JoinToken.read(certDir.resolve(JoinToken.SERVER_FILE)).map(BackupSecret::ofToken);
   }
 
-  /** A server that {@code keelson init} has not set up gets its token at the first request for it. */
+  /** Requests the server token if it is missing. Without {@code keelson init}, the first request creates it. */
   public void ensureSecret(RestClient server) {
     if (passphrase.isEmpty() && Files.notExists(certDir.resolve(JoinToken.SERVER_FILE))) {
       try {

@@ -37,7 +37,7 @@ record StoreWriter(ServerFiles files, Saver.Source source, DiskSpace space, Inst
     String keep(Draft draft, String standardName) throws IOException;
   }
 
-  /** Changes when the last backup could no longer stand in for a new one; empty if that cannot be told. */
+  /** Hashes the secret, keys and targets, whose change makes a new backup due; empty if they are unreadable. */
   Optional<String> fingerprint(BackupFlags targets) {
     try {
       return Optional.of(fingerprint(targets, files.requireSecret(), files.contents()));
@@ -56,7 +56,8 @@ record StoreWriter(ServerFiles files, Saver.Source source, DiskSpace space, Inst
   }
 
   /**
-   * The keys were read before the store is: a later change of them is in the store, and is applied at the start.
+   * Writes and verifies a backup. The keys in {@code contents} must be read before the store: a later key change is
+   * then in the store, and the restored server applies it at startup.
    *
    * @param since see {@link Manifest#volumesSince}
    * @param owner see {@link Manifest#volumesOwner}
@@ -98,7 +99,7 @@ record StoreWriter(ServerFiles files, Saver.Source source, DiskSpace space, Inst
     }
   }
 
-  /** A name that retention does not take for its own. */
+  /** Returns a variant of the name that retention never deletes. */
   static String kept(String standardName) {
     return standardName.replace(BackupNames.SUFFIX, "-manual" + BackupNames.SUFFIX);
   }

@@ -1,9 +1,10 @@
 /**
  * Takes backups of a server: on a schedule in {@code keelson server}, and once for {@code keelson backup save}.
  *
- * <p>Enter at {@link dev.keelson.orchestrator.operations.backup.Saver} and {@link
- * dev.keelson.orchestrator.operations.backup.ScheduledBackups}. The outcome of the last backup is in the data
- * directory, where both processes see it, and locks there let one of them save at a time.
+ * <p>Start at {@link dev.keelson.orchestrator.operations.backup.Saver} and
+ * {@link dev.keelson.orchestrator.operations.backup.ScheduledBackups}. The worker "backup" or the command's main thread
+ * takes a backup; volumes are copied on the thread "backup volumes". Both processes share the last outcome through the
+ * data directory, and file locks let only one save at a time.
  *
  * <p>Must not know: how a cluster is restored, the configuration file's syntax.
  */

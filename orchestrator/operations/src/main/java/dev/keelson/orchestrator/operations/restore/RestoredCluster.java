@@ -22,22 +22,22 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What Kubernetes needs when its store continues as a new cluster: one step on the files, and one on the first server
- * that runs with them.
+ * Adapts the Kubernetes state when a restored store continues as a new cluster: {@link #found} edits the files, and
+ * {@link #announce} notifies the nodes once the first server runs.
  *
- * @param dataDirectory of the restored member
+ * @param dataDirectory the data directory of the restored member
  */
 public record RestoredCluster(Path dataDirectory) {
   private static final Logger LOG = LoggerFactory.getLogger(RestoredCluster.class);
 
   private static final Backoff BACKOFF = new Backoff(Duration.ofMillis(200), Duration.ofMinutes(1));
 
-  /** What the lost servers held. The new one would otherwise have to wait until it expires. */
+  /** The leases of the lost servers. They are deleted, so that the new server need not wait until they expire. */
   private static final List<String> HELD_BY_SERVERS = List.of("/registry/masterleases/",
       "/registry/leases/kube-system/kube-controller-manager", "/registry/leases/kube-system/kube-scheduler",
       "/registry/leases/kube-system/keelson-api-address-");
 
-  /** A file beside the state, until the nodes have been told. */
+  /** The content of a marker file that exists until the nodes have been notified. */
   record Unannounced(long revision) {}
 
   /** Whether the state has that Node. False if Nodes are encrypted. */
@@ -61,7 +61,7 @@ public record RestoredCluster(Path dataDirectory) {
   }
 
   /**
-   * Publishes the {@link RestoreNotice} if that is due; closing the result stops it. In the background, because a
+   * Publishes the {@link RestoreNotice} if that is due; closing the result stops it. Runs in the background, because a
    * webhook that is down must not prevent a start.
    */
   public AutoCloseable announce(ApiServer server) throws IOException {

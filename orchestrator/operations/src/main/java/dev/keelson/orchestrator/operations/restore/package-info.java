@@ -1,7 +1,7 @@
 /**
  * The part of a restore that concerns Kubernetes' objects: the leases of the lost servers, and the notice for nodes.
  *
- * <p>Enter at {@link dev.keelson.orchestrator.operations.restore.RestoredCluster}. A worker publishes the notice.
+ * <p>Start at {@link dev.keelson.orchestrator.operations.restore.RestoredCluster}. A worker publishes the notice.
  *
  * <p>Must not know: backup files, and the machine's services.
  */

@@ -28,7 +28,7 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Calls the volume endpoints of agents through the API server's node proxy. */
+/** Calls the volume endpoints of agents through the API server's node proxy. Thread-safe; calls block. */
 public record Agents(RestClient client) {
   /** Enough for an agent to restart. Agents cancel a job that is not polled for as long. */
   static final Duration SILENCE_MAX = Duration.ofMinutes(2);
@@ -92,7 +92,7 @@ public record Agents(RestClient client) {
     return run(node, job, progress, SystemTime.CLOCK::monotonicNanos);
   }
 
-  /** The same, but gives up after the limit. The agent then cancels the job, because nobody polls it. */
+  /** Runs a job with a time limit. After the limit, the agent cancels the job, because it is no longer polled. */
   public JobState run(String node, Job job, Duration limit, Consumer<String> progress)
       throws IOException, InterruptedException {
     return run(node, job, limit, progress, SystemTime.CLOCK::monotonicNanos);
@@ -131,7 +131,7 @@ public record Agents(RestClient client) {
     }
   }
 
-  /** Polls until the agent responds, its node is down, or {@link #SILENCE_MAX} has passed since it was heard. */
+  /** Polls until the agent responds, its node is down, or {@link #SILENCE_MAX} has passed since its last response. */
   private JobState awaitResponse(String node, Job job, long heard, LongSupplier nanos)
       throws IOException, InterruptedException {
     var isRetry = new AtomicBoolean();
@@ -154,7 +154,7 @@ public record Agents(RestClient client) {
     return call(node, () -> RecordJson.read(client.read(path(node)), Inventory.class));
   }
 
-  /** Whether the agent says that it is of 0.2.0 or earlier. False if it does not respond. */
+  /** Whether the agent reports release 0.2.0 or earlier. False if it does not respond. */
   public boolean lacksChecks(String node) throws InterruptedException {
     try {
       return !inventory(node).adoptsAndChecks();

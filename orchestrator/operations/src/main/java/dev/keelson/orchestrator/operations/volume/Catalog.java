@@ -31,7 +31,7 @@ import javax.crypto.spec.SecretKeySpec;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The good backups of each volume, and the key to them. Both are in the store, and so in its backups. */
+/** Reads and writes the list of each volume's backups, and their key. Both are in the store, and so in its backups. */
 public record Catalog(ApiClient client) {
   private static final Logger LOG = LoggerFactory.getLogger(Catalog.class);
   private static final String NAMESPACE = "kube-system";
@@ -42,7 +42,7 @@ public record Catalog(ApiClient client) {
   private static final String HMAC = "HmacSHA256";
   private static final SecureRandom RANDOM = new SecureRandom();
 
-  /** A volume whose record is malformed has no backups. */
+  /** Lists the records of all volumes. Logs and skips malformed ones. */
   public List<BackupRecord> all() {
     var records = new ArrayList<BackupRecord>();
     for (var map : client.list(ConfigMap.TYPE, new Selection(NAMESPACE, LABEL, ""))) {
@@ -65,7 +65,7 @@ public record Catalog(ApiClient client) {
     return password(Conflicts.retry(() -> client.find(Secret.TYPE, SECRET).orElseGet(this::createKey)), volume);
   }
 
-  /** The same from the Secret of a backup. */
+  /** Derives a volume's password from the given Secret, such as the one in a backup. */
   public static String password(Secret secret, String volume) {
     var key = secret.data().find(KEY).filter(bytes -> bytes.length > 0)
         .orElseThrow(() -> new UserError("Secret " + SECRET + " has no key; restore it from a backup"));
@@ -131,7 +131,7 @@ public record Catalog(ApiClient client) {
     }));
   }
 
-  /** The store's present revision; 0 if the server does not tell it. */
+  /** The store's present revision; 0 if the server does not report it. */
   public long revision() {
     var version = client.list(ResourceTypes.CONFIG_MAPS, new Selection(NAMESPACE, "", "metadata.name=" + SECRET.name()))
         .resourceVersion();

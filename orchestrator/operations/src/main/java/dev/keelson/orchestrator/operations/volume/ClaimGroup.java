@@ -25,8 +25,8 @@ import java.util.Set;
 /**
  * The local volumes that must be on one node with a claim, because pods use them together.
  *
- * @param volumes the claim's own comes first, if it has one
- * @param pods as they would be created again: with a nodeName only if their template has one
+ * @param volumes the volumes; the claim's own comes first, if it has one
+ * @param pods the pods as they would be recreated: with a nodeName only if their template has one
  */
 record ClaimGroup(List<PersistentVolume> volumes, List<Pod> pods) {
   static ClaimGroup of(RestClient client, ObjectKey claim) {
@@ -56,7 +56,7 @@ record ClaimGroup(List<PersistentVolume> volumes, List<Pod> pods) {
         .filter(volume -> PersistentVolumes.isFor(volume, claim) && PersistentVolumes.localNode(volume).isPresent());
   }
 
-  /** The node of one of the volumes after its running transfer. */
+  /** Returns the node that will have the volume once its running transfer, if any, has finished. */
   static String comingNode(PersistentVolume volume) {
     return Transfer.running(volume).map(Transfer::target).or(() -> PersistentVolumes.localNode(volume)).orElseThrow();
   }

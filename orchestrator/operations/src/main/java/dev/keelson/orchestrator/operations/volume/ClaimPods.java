@@ -14,7 +14,7 @@ import java.util.List;
 
 /** Finds, stops and recreates the pods that use a claim. */
 record ClaimPods(RestClient client, ObjectKey claim) {
-  /** Backups lack a volume while its pods stop, so their authors must not choose that time freely. */
+  /** Caps a pod's termination grace period, because backups skip a volume while its pods stop. */
   static final Duration GRACE_MAX = Duration.ofMinutes(30);
 
   /** The pods that use the claim and have not ended. */
@@ -28,7 +28,7 @@ record ClaimPods(RestClient client, ObjectKey claim) {
         .stream().filter(pod -> !PodPhases.isEnded(pod)).toList();
   }
 
-  /** Without ephemeral claims, which are deleted with the pod. */
+  /** Returns the pod's claims, except ephemeral ones, which are deleted with the pod. */
   static List<String> claims(Pod pod) {
     return pod.spec().volumes().stream().map(volume -> volume.persistentVolumeClaim().claimName())
         .filter(name -> !name.isEmpty()).toList();
@@ -72,7 +72,7 @@ record ClaimPods(RestClient client, ObjectKey claim) {
     return outcome;
   }
 
-  /** A finalizer may stay forever. As an error, it ends the commands that wait for the transfer. */
+  /** Reports a remaining finalizer as an error: it may stay forever, and waiting commands must be able to exit. */
   private Outcome awaitRemoval(Pod pod) {
     var finalizers = pod.metadata().finalizers();
     if (!finalizers.isEmpty() && pod.metadata().deletionGracePeriodSeconds().orElse(0) == 0) {

@@ -7,6 +7,6 @@ import java.util.function.Consumer;
  *
  * @param node empty to choose one
  * @param othersFollow whether the caller goes on to the other claims of its pods, and reports on each
- * @param warn gets the reasons why its pods will not start there
+ * @param warn receives the reasons why the claim's pods will not start there
  */
 public record Destination(String node, boolean othersFollow, Consumer<String> warn) {}

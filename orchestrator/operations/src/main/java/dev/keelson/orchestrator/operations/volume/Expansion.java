@@ -13,7 +13,7 @@ import dev.keelson.orchestrator.volume.data.LocalStorage;
 import dev.keelson.orchestrator.volume.data.Transfer;
 import java.io.IOException;
 
-/** Expands a sized claim: first on its node, then its volume's capacity, then its own. Each step can be repeated. */
+/** Expands a sized claim: first the disk on its node, then the volume's capacity, then the claim's. Idempotent. */
 record Expansion(ApiClient client, Disks disks, EventRecorder events) {
   private static final String STORAGE = "storage";
 

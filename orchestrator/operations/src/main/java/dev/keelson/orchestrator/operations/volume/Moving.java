@@ -18,7 +18,7 @@ public record Moving(RestClient client, Consumer<String> out) {
     }
   }
 
-  /** Returns the names of the volumes. */
+  /** Starts a move without waiting, and returns the names of the volumes. */
   public List<String> start(ObjectKey claim, String node) throws IOException, InterruptedException {
     var volumes = new Transfers(client).move(claim, node);
     volumes.stream().map(name -> PersistentVolumes.claim(volume(name))).filter(other -> !other.equals(claim))
@@ -31,7 +31,7 @@ public record Moving(RestClient client, Consumer<String> out) {
     watch(name).awaitCopy();
   }
 
-  /** Throws if the transfer of that volume fails. */
+  /** Prints the progress of a volume's transfer until it ends. Throws if it fails. */
   public void follow(String name) throws IOException, InterruptedException {
     watch(name).awaitEnd();
     var volume = volume(name);
@@ -50,7 +50,7 @@ public record Moving(RestClient client, Consumer<String> out) {
     return new TransferWatch(client, name, line -> out.accept(claim + ": " + line));
   }
 
-  /** It is an older backup than the chosen one if that is gone, and the user has allowed it. */
+  /** Names the backup that was used. It is an older one if the chosen one is gone and the user has allowed that. */
   private String source(Transfer.Restore done) {
     return new Catalog(client).all().stream().flatMap(record -> record.copies().stream())
         .filter(copy -> done.snapshots().equals(List.of(copy.snapshot()))).findFirst()

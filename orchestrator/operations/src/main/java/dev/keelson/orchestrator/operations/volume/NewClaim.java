@@ -16,8 +16,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The objects of a restore into a claim that does not exist. The command creates only the volume, and the driver
- * derives the claim from it, so a killed command cannot leave one without the other.
+ * Creates the objects for a restore into a claim that does not exist. The command creates only the volume, and the
+ * driver derives the claim from it, so a killed command cannot leave one without the other.
  */
 final class NewClaim {
   private static final String CREATED_BY = "keelson.dev/restored-by";

@@ -2,7 +2,7 @@ package dev.keelson.orchestrator.operations.volume;
 
 import java.time.Duration;
 
-/** What came of a {@link TransferTask}. A transient failure of the API is none: the step is repeated. */
+/** The result of a {@link TransferTask}. A transient API failure is thrown instead, and the step is repeated. */
 sealed interface Outcome {
   Outcome DONE = new Done("");
 
@@ -12,9 +12,9 @@ sealed interface Outcome {
   /** The progress may be empty. */
   record Pending(String progress) implements Outcome {}
 
-  /** An agent has not responded for so long, so its job may or may not be running. */
+  /** An agent has not responded for the time {@code lasting}, so its job may or may not be running. */
   record Silent(String node, String cause, Duration lasting) implements Outcome {}
 
-  /** An agent or the API has answered that it cannot be done. */
+  /** An agent or the API has refused the task. */
   record Refused(String cause) implements Outcome {}
 }

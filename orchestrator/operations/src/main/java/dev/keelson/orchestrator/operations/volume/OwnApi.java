@@ -13,8 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A server's access to its own API, including the node proxy. Only the proxy needs a network connection, which is
- * opened on first use with the administrator's kubeconfig, and again when that file has been renewed.
- * Any thread may call it.
+ * opened on first use with the administrator's kubeconfig, and again when that file has been renewed. Thread-safe.
  */
 public final class OwnApi implements Transport, AutoCloseable {
   private final Transport local;

@@ -24,10 +24,10 @@ import java.util.stream.Collectors;
 
 /**
  * Asks the scheduler's filters whether the pods of a move or restore would fit among the others on a node. The data
- * would otherwise arrive where its pods stay Pending. One thread.
+ * would otherwise arrive where its pods stay Pending. Only the command's thread uses an instance.
  */
 final class PodFit {
-  /** Those that depend on other pods. {@link TargetPlan} words the remedies for the node's own properties. */
+  /** The filters that depend on other pods. {@link TargetPlan} checks the node's own properties. */
   private static final Set<String> FILTERS =
       Set.of("NodeResourcesFit", "NodePorts", "InterPodAffinity", "PodTopologySpread");
 
@@ -68,7 +68,7 @@ final class PodFit {
         : new PodFit(nodes, allPods(client), uids(moving), client.list(Namespace.TYPE, Selection.ALL));
   }
 
-  /** Also counts Pending pods, as those of a lost node are, and terminating ones while there is no successor. */
+  /** Also counts Pending pods, such as those of a lost node, and terminating pods that have no successor yet. */
   static PodFit readWithStopped(RestClient client, List<Node> nodes, List<Pod> moving) {
     var uids = uids(moving);
     var successors = moving.stream().filter(pod -> !pod.isDeleting()).toList();

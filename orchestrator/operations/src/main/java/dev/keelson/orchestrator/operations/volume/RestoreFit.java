@@ -12,10 +12,11 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * Finds out whether the pods of a claim can start after its restore. A recovery is never refused, because its data is
- * better on the wrong node than nowhere. Nor is the separation of a pod's claims, which are restored one at a time.
+ * Checks whether the pods of a claim can start after its restore. It never refuses to recover lost data, which is
+ * better on the wrong node than nowhere. It also lets a pod's claims be separated, because they are restored one at a
+ * time.
  *
- * @param transfer has not begun yet
+ * @param transfer the planned transfer, which has not begun yet
  */
 record RestoreFit(RestClient client, ObjectKey claim, ClaimGroup group, List<Node> nodes, Transfer transfer) {
   private static final int NAMES_MAX = 10;

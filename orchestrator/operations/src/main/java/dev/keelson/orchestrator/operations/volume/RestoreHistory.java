@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The restores that were committed on a volume, in an annotation. It tells without a clock which data an administrator
- * has replaced on purpose, and whose backups the present data comes from.
+ * The restores that were committed on a volume, in an annotation. It shows, without relying on clocks, which data an
+ * administrator has replaced on purpose, and whose backups the present data comes from.
  *
  * @param restores the newest first
  */
@@ -21,7 +21,7 @@ public record RestoreHistory(List<Entry> restores) {
   /** The id of a transfer, and its {@link Transfer#origin}. */
   public record Entry(String id, String origin) {}
 
-  /** Includes the last transfer, which may be one of 0.2.0. */
+  /** Reads the history. Adds the volume's last transfer, which release 0.2.0 does not record in the history. */
   public static RestoreHistory of(PersistentVolume volume) {
     var last = Transfer.of(volume).filter(transfer -> transfer.isCommitted() && !transfer.isMove())
         .map(transfer -> new Entry(transfer.id(), transfer.origin()));
@@ -33,11 +33,11 @@ public record RestoreHistory(List<Entry> restores) {
       var text = volume.annotation(ANNOTATION);
       return text.isEmpty() ? List.of() : RecordJson.parse(text, RestoreHistory.class).restores();
     } catch (IllegalArgumentException _) {
-      return List.of(); // restores then ask where they could have chosen
+      return List.of(); // a restore then asks the user instead of choosing
     }
   }
 
-  /** Edits a volume before a new transfer replaces the last one. */
+  /** Saves the history in the volume's annotation, before a new transfer replaces the last one. */
   static PersistentVolume keep(PersistentVolume volume) {
     var restores = of(volume).restores().stream().limit(ENTRIES_MAX).toList();
     if (!restores.isEmpty()) {

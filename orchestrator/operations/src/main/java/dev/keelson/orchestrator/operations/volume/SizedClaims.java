@@ -32,7 +32,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * While this server leads, creates the class {@code local-sized} and expands the claims whose size is enforced. The
- * worker "sized claims" begins and ends each term, in which four other workers share a queue of claims.
+ * worker "sized claims" owns the fields. During each term as leader, it runs four workers on a queue of claims.
  */
 public final class SizedClaims {
   private static final Logger LOG = LoggerFactory.getLogger(SizedClaims.class);

@@ -20,8 +20,8 @@ import java.util.Set;
 /**
  * Decides which node can take volumes.
  *
- * @param source where they are now, or empty
- * @param bytes the room that they need
+ * @param source the node that has them now, or empty
+ * @param bytes the disk space that they need
  * @param pods see {@link ClaimGroup#pods}
  * @param fit empty for a restore, for which {@link RestoreFit} decides
  */
@@ -48,7 +48,7 @@ record TargetPlan(String source, long bytes, List<Pod> pods, Optional<PodFit> fi
         .name();
   }
 
-  /** The same for a move, in which the source connects to the target. */
+  /** Chooses the target of a move, which the source must be able to connect to. */
   String chooseReachable(List<Node> nodes, String wanted) throws IOException {
     var router = nodes.stream().filter(node -> node.name().equals(source)).findAny().flatMap(NodeIps::router);
     var hidden = nodes.stream().filter(node -> NodeIps.isBehindNat(node) && !NodeIps.router(node).equals(router))

@@ -40,7 +40,7 @@ public final class TransferDriver implements AutoCloseable {
   private final Map<Key, Worker> runs = new HashMap<>();
   private final Worker starter = Workers.SYSTEM.named("volume transfers")
       .cleanUp(() -> runs.values().forEach(Worker::cancel)).build(this::startRuns);
-  /** The Secret of a killed command may hold S3 credentials. */
+  /** Deletes the Secrets that killed commands have left, because they may hold S3 credentials. */
   private final Worker sweeper;
 
   private record Key(String volume, String id) {}
@@ -99,7 +99,7 @@ public final class TransferDriver implements AutoCloseable {
         steps = steps != null ? steps : new TransferSteps(client, key.volume(), key.id(), SystemTime.CLOCK);
         return steps.step();
       }
-      steps = null; // Their time limits start again in the next term.
+      steps = null; // The steps' time limits start again in the next term.
       var current = volumes.lister().get(ObjectKey.of(key.volume())).flatMap(TransferDriver::running);
       return current.equals(Optional.of(key)) ? Next.after(TransferSteps.PAUSE) : Next.done();
     }

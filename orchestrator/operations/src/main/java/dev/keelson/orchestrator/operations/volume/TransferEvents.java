@@ -31,7 +31,7 @@ record TransferEvents(ApiClient client) {
     write(state, about, Event.empty().setType("Warning").setReason(FAILED).setMessage(state.transfer().message()), now);
   }
 
-  /** Why the restore has failed that created this volume. */
+  /** Returns the cause of the failure of the restore that created this volume. */
   Optional<String> failure(String volume) {
     return client.list(Event.TYPE, new Selection("default", "", "involvedObject.name=" + volume + ",reason=" + FAILED))
         .stream().findFirst().map(Event::message);

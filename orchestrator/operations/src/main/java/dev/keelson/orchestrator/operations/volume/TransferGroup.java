@@ -13,9 +13,9 @@ import java.util.TreeMap;
 
 /**
  * The transfers of the volumes that pods use together. They commit in two phases, so that a failure cannot leave them
- * on different nodes: the others prepare, and then follow the leader, whose own commit or abort decides for all.
+ * on different nodes: the first volume by name is the leader; the others prepare, and then follow its commit or abort.
  *
- * @param others sorted by the names of their volumes
+ * @param others the other members, sorted by volume name
  * @param absent the claims that belong to the group, but whose transfer was not started, or has been replaced
  */
 record TransferGroup(Member own, List<Member> others, List<ObjectKey> absent) {
@@ -57,7 +57,7 @@ record TransferGroup(Member own, List<Member> others, List<ObjectKey> absent) {
     return others.stream().filter(other -> other.transfer().status() instanceof Transfer.Failed).findFirst();
   }
 
-  /** Whether the pods may stop. Before, they would be down while a large volume is copied. */
+  /** Whether the other volumes are copied. Pods stop only then, so that they are not down during a long copy. */
   boolean isCopied() {
     return absent.isEmpty() && others.stream().map(Member::transfer)
         .allMatch(other -> other.phase() != Phase.COPYING || other.status() instanceof Transfer.Waiting);
@@ -67,7 +67,7 @@ record TransferGroup(Member own, List<Member> others, List<ObjectKey> absent) {
     return others.stream().allMatch(other -> other.transfer().status() instanceof Transfer.Prepared);
   }
 
-  /** The member whose abort undoes the own transfer; empty if it is too late. */
+  /** The member whose abort undoes this transfer; empty if it is too late. */
   Optional<Member> toAbort() {
     if (!(own.transfer().status() instanceof Transfer.Prepared)) {
       return Optional.of(own).filter(_ -> own.transfer().canAbort());

@@ -22,7 +22,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/** Sends the jobs of one transfer, and tracks how long its agents are silent. One thread. */
+/** Sends the jobs of one transfer, and tracks how long agents do not respond. Only the transfer's worker uses it. */
 final class TransferJobs {
   private static final int AGENT_PORT = 10_250;
 

@@ -12,11 +12,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Decides the next step of a move or restore. Pure. Each step repeats the tasks of the present phase from the first,
- * as far as one that is not done, so recovery from a kill is an ordinary step.
+ * Decides the next step of a move or restore, without side effects. Each step repeats the current phase's tasks from
+ * the first up to one that is not done, so recovery from a crash is an ordinary step.
  *
- * @param isClusterRestored whether that has happened since the transfer began
- * @param driven for how long this driver has known the transfer
+ * @param isClusterRestored whether the cluster was restored from a backup since the transfer began
+ * @param driven how long this driver has been following the transfer
  */
 record TransferPlan(TransferGroup group, boolean isSourceUp, boolean isClusterRestored, Duration driven) {
   /** How a step ends. */
@@ -97,7 +97,7 @@ record TransferPlan(TransferGroup group, boolean isSourceUp, boolean isClusterRe
     if (isSourceUp && !source.equals(target)) {
       tasks.add(new Run(source, Kind.SEAL));
     }
-    if (!transfer().work().equals(new Transfer.Adopt(""))) { // which is to use the very copy that would be sealed
+    if (!transfer().work().equals(new Transfer.Adopt(""))) { // this one adopts the copy that SEAL would seal
       tasks.add(new Run(target, Kind.SEAL));
     }
     tasks.add(new Run(target, Kind.FLUSH));

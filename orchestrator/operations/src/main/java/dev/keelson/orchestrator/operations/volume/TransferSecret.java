@@ -36,7 +36,7 @@ record TransferSecret(ApiClient client, String id) {
    * @param token authorizes the stream of a move
    * @param group the ids of the transfers, by volume, that stop their pods and commit together
    * @param pods by name, the deleted pods that no controller would create again
-   * @param labels of the claim that a restore creates
+   * @param labels the labels of the claim that a restore creates
    */
   record Content(String token, Repository repository, Map<String, String> group, Map<String, JsonNode> pods,
       Map<String, String> labels) {

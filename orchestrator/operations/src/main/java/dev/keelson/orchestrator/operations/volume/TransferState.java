@@ -14,10 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 
-/**
- * A volume and its transfer as they were read. Writes have no effect once the transfer has left that phase, or has
- * been prepared in it.
- */
+/** A snapshot of a volume and its transfer. Writes do nothing once the transfer has changed phase or is prepared. */
 record TransferState(ApiClient client, PersistentVolume volume, Transfer transfer) {
   static Optional<TransferState> read(ApiClient client, String name) {
     return client.find(PersistentVolume.TYPE, ObjectKey.of(name))
@@ -37,7 +34,7 @@ record TransferState(ApiClient client, PersistentVolume volume, Transfer transfe
     return PersistentVolumes.claim(volume);
   }
 
-  /** It matters only until the commit. */
+  /** Reads the transfer's group. After the commit, the group no longer matters and has no other members. */
   TransferGroup group() {
     return TransferGroup.read(this, !transfer.canAbort() ? Map.of()
         : new TransferSecret(client, transfer.id()).read().map(TransferSecret.Content::group).orElse(Map.of()));
@@ -49,7 +46,7 @@ record TransferState(ApiClient client, PersistentVolume volume, Transfer transfe
     }
   }
 
-  /** False if it is too late, or the state has changed since it was read. */
+  /** Aborts the transfer. Returns false if it is too late, or if the state has changed since it was read. */
   boolean abort(TransferGroup group, String cause) {
     return group.toAbort().filter(member -> write(member.volume(), member.transfer(),
         member.transfer().in(Phase.ABORTING, new Transfer.Failed(cause))::annotate)).isPresent();

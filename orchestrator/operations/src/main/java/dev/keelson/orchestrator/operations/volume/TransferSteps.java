@@ -16,7 +16,7 @@ import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Reads the state of one move or restore, and does what its {@link TransferPlan} decides. Its worker runs it. */
+/** Carries out what the {@link TransferPlan} of one move or restore decides. Only the transfer's worker uses it. */
 final class TransferSteps {
   /** How long a step waits for an agent or a pod. */
   static final Duration PAUSE = Duration.ofMillis(250);
@@ -43,7 +43,7 @@ final class TransferSteps {
     this.jobs = new TransferJobs(agents, secret, clock);
   }
 
-  /** After any exception, the caller has to try again. */
+  /** Takes one step. After any exception, the caller must try again. */
   Next step() throws InterruptedException {
     var state = TransferState.read(client, volume).orElse(null);
     if (state == null || !state.transfer().id().equals(secret.id()) || state.transfer().isFinished()) {
@@ -56,7 +56,7 @@ final class TransferSteps {
     try {
       var decision = plan.withoutTasks();
       return act(state, plan, decision.isPresent() ? decision.get() : plan.after(perform(state, plan.tasks())));
-    } catch (Refusal refusal) { // of the write, for example by an admission policy
+    } catch (Refusal refusal) { // the write was refused, for example by an admission policy
       return act(state, plan, plan.after(lasting(refusal)));
     }
   }

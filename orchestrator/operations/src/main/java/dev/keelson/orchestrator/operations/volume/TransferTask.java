@@ -13,15 +13,15 @@ sealed interface TransferTask {
   /** Creates the claim of a new volume. */
   record CreateClaim() implements TransferTask {}
 
-  /** Makes the claim name the target as its node. */
+  /** Sets the claim's selected-node annotation to the target. */
   record SelectNode() implements TransferTask {}
 
   /** Deletes pods that use the claim. */
   enum StopPods implements TransferTask {
     ALL,
-    /** Also without the confirmation of a node that is down, unless that is the target. */
+    /** Also force-deletes pods on a node that is down, unless that node is the target. */
     ALL_EVEN_IF_LOST,
-    /** A scheduler that had not yet seen the hold may have bound a pod to the source. */
+    /** Only pods on other nodes than the target, which a scheduler with a stale view may have bound there. */
     OFF_TARGET
   }
 

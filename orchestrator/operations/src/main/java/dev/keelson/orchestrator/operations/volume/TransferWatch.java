@@ -35,7 +35,7 @@ record TransferWatch(ApiClient client, String volume, Consumer<String> progress)
     }
   }
 
-  /** Empty if the volume or its annotation is gone. */
+  /** Polls until the transfer satisfies the predicate; empty if the volume or its annotation is gone. */
   Optional<Transfer> until(Predicate<Transfer> isReached) throws IOException, InterruptedException {
     var polls = new Polls();
     var _ = Wait.forever().every(POLL).until(() -> polls.hasReached(isReached));
@@ -77,7 +77,7 @@ record TransferWatch(ApiClient client, String volume, Consumer<String> progress)
     }
   }
 
-  /** The driver never gives up on these, but a command must end. */
+  /** Throws for a lasting error. The driver retries forever, but a command must exit. */
   private static void requireNoError(Transfer transfer) throws IOException {
     switch (transfer.status()) {
       case Transfer.Retrying(var cause) -> throw new IOException(cause);

@@ -81,7 +81,7 @@ public record Transfers(RestClient client) {
     return List.copyOf(ids.keySet());
   }
 
-  /** The id under which a running move expects a volume that its killed command did not get to. */
+  /** Returns the ID that a running move has reserved for a volume whose transfer a killed command did not start. */
   private String reservedId(TransferState running, PersistentVolume volume) throws IOException {
     return new TransferSecret(client, running.transfer().id()).read().map(content -> content.group().get(volume.name()))
         .filter(id -> Transfer.of(volume).filter(last -> last.id().equals(id)).isEmpty())
@@ -110,8 +110,8 @@ public record Transfers(RestClient client) {
   /**
    * Starts a restore, and returns the name of the volume.
    *
-   * @param candidates the first one that the repository has is restored
-   * @param into is created if it does not exist
+   * @param candidates the copies to try; the first one that the repository has is restored
+   * @param into the claim to restore; it is created if it does not exist
    */
   public String restore(BackupRecord from, List<Copy> candidates, ObjectKey into, Destination where,
       Repository repository) throws IOException, InterruptedException {
@@ -173,7 +173,7 @@ public record Transfers(RestClient client) {
     return start(volume, transfer, new TransferSecret.Content("", Repository.NONE, Map.of(), pods, Map.of()));
   }
 
-  /** Returns the saved pods of the transfer that has given way. Throws if the volume has another one by now. */
+  /** Returns the saved pods of the transfer that is being replaced. Throws if the volume has another one by now. */
   private Map<String, JsonNode> takeOver(PersistentVolume volume, @Nullable TransferState gaveWay) throws IOException {
     var stuck = Transfer.running(volume);
     if (stuck.isPresent() && (gaveWay == null || !stuck.get().equals(gaveWay.transfer()))) {
@@ -182,7 +182,7 @@ public record Transfers(RestClient client) {
     return stuck.map(replaced -> new TransferSecret(client, replaced.id()).pods()).orElse(Map.of());
   }
 
-  /** Whether a restore may take the place of a transfer. One that can still end in order is made to end first. */
+  /** Whether a restore may replace a transfer. If the transfer can still be aborted, this aborts it and waits. */
   private boolean givesWay(TransferState state) throws IOException, InterruptedException {
     var transfer = state.transfer();
     var agents = new Agents(client);
@@ -200,7 +200,7 @@ public record Transfers(RestClient client) {
     return true;
   }
 
-  /** The claim's own node, else that of its pods' other volumes, else the one that may have the only repository. */
+  /** Prefers the claim's node, then the node of its pods' other volumes, then the node that wrote the copy. */
   private String usualNode(ClaimGroup group, TargetPlan plan, Copy copy) {
     return group.volumes().stream().map(ClaimGroup::comingNode)
         .filter(node -> new Agents(client).isUp(node)).findFirst()
@@ -217,7 +217,7 @@ public record Transfers(RestClient client) {
     return nodes;
   }
 
-  /** The store's current revision. That of the volume may be older than the last restore of the cluster. */
+  /** The store's current revision. The volume's resourceVersion may be older than the last restore of the cluster. */
   private String version() {
     return client.list(ResourceTypes.PERSISTENT_VOLUMES, Selection.ofFields("metadata.name=none")).resourceVersion();
   }

@@ -33,12 +33,12 @@ public final class BackupNames {
     }
   }
 
-  /** What the names of one server's backups begin with. */
+  /** Returns the common prefix of one server's backup names. */
   public static String prefix(Manifest manifest) {
     return ("keelson-" + manifest.server() + "-" + cluster(manifest) + "-").replaceAll("[^\\w.-]", "_");
   }
 
-  /** Enough of the cluster's identity to tell clusters apart. */
+  /** Returns the cluster's ID, shortened for use in names. */
   public static String cluster(Manifest manifest) {
     return manifest.cluster().substring(0, Math.min(manifest.cluster().length(), CLUSTER_LETTERS));
   }

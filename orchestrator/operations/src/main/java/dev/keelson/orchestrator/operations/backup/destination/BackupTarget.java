@@ -5,21 +5,21 @@ import dev.keelson.orchestrator.operations.backup.file.Manifest;
 import java.io.IOException;
 import java.util.List;
 
-/** A place with backups. A file that is not an intact backup is a {@link dev.keelson.base.UserError}. */
+/** A directory or S3 folder with backups. Reading a damaged backup throws a {@link dev.keelson.base.UserError}. */
 public interface BackupTarget {
   /** A file, which need not be a backup. */
   record Entry(String name, long bytes) {}
 
-  /** The path or URL of a file; that of the place itself for an empty name. */
+  /** Returns the path or URL of a file, or of the target itself if the name is empty. */
   String location(String name);
 
-  /** Sorted by name, without subdirectories. */
+  /** Lists the files by name, without subdirectories. */
   List<Entry> list() throws IOException;
 
   /** Reads only the beginning of the file. */
   Manifest manifest(String name) throws IOException;
 
-  /** Reads the whole file. */
+  /** Opens a backup, and reads it once to verify its checksum. */
   BackupFile open(String name) throws IOException;
 
   void delete(String name) throws IOException;

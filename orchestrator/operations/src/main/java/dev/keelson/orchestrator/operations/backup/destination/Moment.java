@@ -7,17 +7,17 @@ import java.time.Instant;
 /**
  * When a backup of the store was taken.
  *
- * @param revision of the store, which unlike the time cannot be wrong; 0 if it is unknown
+ * @param revision the store's revision, which unlike the time cannot be wrong; 0 if it is unknown
  */
 public record Moment(Instant time, long revision) {
-  /** After everything. */
+  /** A moment later than all others. */
   public static final Moment END = new Moment(Instant.MAX, Long.MAX_VALUE);
 
   public static Moment of(Manifest manifest) {
     return new Moment(manifest.taken(), manifest.revision());
   }
 
-  /** Whether the catalog had the copy then. Copies of earlier releases have only a time. */
+  /** Whether the catalog had the copy at this moment. Copies of earlier releases have only a time. */
   public boolean includes(Copy copy) {
     boolean hasRevisions = revision > 0 && copy.revision() > 0;
     return hasRevisions ? copy.revision() < revision : !Instant.parse(copy.time()).isAfter(time);

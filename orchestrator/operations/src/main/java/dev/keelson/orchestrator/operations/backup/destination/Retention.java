@@ -12,20 +12,20 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Deletes the old backups of one server in one target. A file counts as one of them only if its manifest names that
- * server and cluster, and it has the name that was derived from this manifest. So copies under other names, damaged
- * files and the backups of an earlier cluster on the same machine stay. So do those of another history of the same
- * cluster: from before a restore, or from the original of a copy that was restored for a drill.
+ * Deletes the old backups of one server in one target. A file qualifies only if its manifest names that server and
+ * cluster, and its name is the one derived from the manifest. Renamed copies, damaged files and backups of an earlier
+ * cluster on the same machine therefore stay. So do backups from another timeline of the same cluster: from before a
+ * restore, or from the original of a cluster that was restored for a drill.
  */
 public final class Retention {
-  /** By revision first, because a clock can be set back. */
+  /** Sorts by revision first, because a clock can be set back. */
   private static final Comparator<Manifest> NEWEST_FIRST =
       Comparator.comparingLong(Manifest::revision).thenComparing(Manifest::taken).reversed();
 
   private final BackupTarget target;
   private final Manifest own;
 
-  /** {@code own} is that of the server's latest backup. */
+  /** {@code own} is the manifest of the server's latest backup. */
   public Retention(BackupTarget target, Manifest own) {
     this.target = target;
     this.own = own;
@@ -44,8 +44,8 @@ public final class Retention {
   }
 
   /**
-   * When the cluster's backups with standard names were taken. Those of other servers need the same snapshots of
-   * volumes, and so does one that cannot be read at the moment.
+   * Returns when the cluster's backups with standard names were taken. Includes other servers' backups and currently
+   * unreadable ones, because they need the same volume snapshots.
    */
   public List<Moment> moments() throws IOException {
     var moments = new ArrayList<Moment>();
@@ -63,7 +63,7 @@ public final class Retention {
     }
   }
 
-  /** "etcdutl snapshot restore" can keep the store's id, and sets its revision back. */
+  /** Also compares revisions, because "etcdutl snapshot restore" can keep the store's ID but lowers its revision. */
   private boolean isOwn(Manifest found) {
     return found.cluster().equals(own.cluster()) && found.server().equals(own.server())
         && found.storeClusterId().equals(own.storeClusterId()) && found.revision() <= own.revision();
@@ -72,9 +72,9 @@ public final class Retention {
   /**
    * Keeps the newest backups, and always an intact one; deletes nothing if none is intact.
    *
-   * @param verified the name of one that was just read back, which saves reading another
-   * @param complete the names of the newest that have all chosen volumes, which stay too
-   * @return those that were deleted
+   * @param verified the name of a backup that was just verified, which saves reading another
+   * @param complete the names of the newest backups with all chosen volumes; they are kept too
+   * @return the deleted backups
    */
   public List<Manifest> prune(int keep, Optional<String> verified, List<String> complete) throws IOException {
     var backups =

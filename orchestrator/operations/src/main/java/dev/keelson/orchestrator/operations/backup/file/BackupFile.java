@@ -13,7 +13,7 @@ import java.nio.file.Path;
 import java.security.DigestInputStream;
 import java.util.Arrays;
 
-/** An open backup whose checksum is correct. It stays readable if its file is deleted. One thread. */
+/** An open backup with a correct checksum, which stays readable if deleted. Only the opening thread uses it. */
 public final class BackupFile implements AutoCloseable {
   private final FileChannel channel;
   private final String name;
@@ -37,7 +37,7 @@ public final class BackupFile implements AutoCloseable {
     return open(file, file.toString());
   }
 
-  /** The same for a temporary copy of what the user knows as {@code name}. */
+  /** Opens a temporary copy of a backup. Messages call it {@code name}. */
   public static BackupFile open(Path file, String name) throws IOException {
     if (Files.exists(file) && !Files.isRegularFile(file)) {
       throw new UserError(name + " is not a regular file: name one backup (\"keelson backup list\" shows them)");
@@ -89,7 +89,7 @@ public final class BackupFile implements AutoCloseable {
     return UnlockedBackup.of(name, () -> chunks.decrypting(from(bytes.length), name));
   }
 
-  /** The error for a caller who has no secret, or that of another backup. */
+  /** Returns the error for a missing or wrong secret. */
   public UserError needsItsSecret() {
     return new UserError(name + " is encrypted with " + manifest().protection() + (manifest().needsPassphrase()
         ? ": give it with --passphrase-file"

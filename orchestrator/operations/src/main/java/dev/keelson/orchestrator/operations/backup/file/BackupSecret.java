@@ -15,9 +15,9 @@ import java.util.stream.Stream;
 import javax.crypto.SecretKeyFactory;
 import javax.crypto.spec.PBEKeySpec;
 
-/** What encrypts a backup: a server token or a passphrase. */
+/** The secret that encrypts a backup: a server token or a passphrase. Immutable. */
 public final class BackupSecret {
-  /** What OWASP recommends for PBKDF2 with HMAC-SHA256. */
+  /** OWASP's recommendation for PBKDF2 with HMAC-SHA256. */
   private static final int ITERATIONS = 600_000;
   private static final int KEY_BITS = 256;
   private static final String PURPOSE = "keelson backup v1";
@@ -30,12 +30,11 @@ public final class BackupSecret {
     this.token = token;
   }
 
-  /** For a server token. */
   public static BackupSecret ofToken(JoinToken token) {
     return new BackupSecret(token.text(), Optional.of(token));
   }
 
-  /** The file has the token, the value of {@code --join}, or the whole command that joins a server. */
+  /** Reads a server token. The file may also contain the value of {@code --join}, or the whole join command. */
   public static BackupSecret ofTokenFile(Path file) {
     var tokens = Stream.of(read(file).split("[\\s@=\"']+")).flatMap(word -> JoinToken.parse(word).stream()).toList();
     return ofToken(tokens.stream().filter(JoinToken::isForServers).findFirst().orElseThrow(() -> new UserError(
@@ -67,12 +66,12 @@ public final class BackupSecret {
     return token;
   }
 
-  /** As in {@link Manifest#tokenId}. */
+  /** Returns the value for {@link Manifest#tokenId}. */
   public String tokenId() {
     return token.map(JoinToken::id).orElse("");
   }
 
-  /** The box for the key of one backup. A token is random, so only a passphrase needs a slow derivation. */
+  /** Returns the cipher for one backup's key. A token is random, so only a passphrase needs a slow derivation. */
   SealedBox box(String salt) {
     if (token.isPresent()) {
       return new SealedBox((text + salt).getBytes(StandardCharsets.UTF_8), PURPOSE);

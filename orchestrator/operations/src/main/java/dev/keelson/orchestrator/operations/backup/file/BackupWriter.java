@@ -13,8 +13,8 @@ import java.util.zip.Deflater;
 import java.util.zip.DeflaterOutputStream;
 
 /**
- * Writes a backup: the {@link Header}, the body in {@link Chunks}, and the SHA-256 of both. The body is compressed,
- * and has the {@link Contents} as JSON after their length, and then the store.
+ * Writes a backup: the {@link Header}, the body in {@link Chunks}, and the SHA-256 of both. The body is compressed, and
+ * consists of the {@link Contents} as length-prefixed JSON, followed by the store.
  */
 public final class BackupWriter {
   static final int BUFFER_BYTES = 64 << 10;
@@ -23,7 +23,6 @@ public final class BackupWriter {
 
   private BackupWriter() {}
 
-  /** Writes the store. */
   @FunctionalInterface
   public interface Dump {
     void writeTo(OutputStream out) throws IOException;

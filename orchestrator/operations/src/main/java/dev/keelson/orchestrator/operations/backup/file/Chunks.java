@@ -14,9 +14,9 @@ import javax.crypto.spec.IvParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * The body of a backup: chunks that are encrypted with ChaCha20-Poly1305, each after its length. Only the last one is
- * shorter than the maximum. A chunk's number is its nonce and the header is its associated data, so nothing can be
- * reordered, cut off or relabelled without the key.
+ * Encrypts and decrypts the body of a backup, as length-prefixed ChaCha20-Poly1305 chunks. Only the last one is shorter
+ * than the maximum. A chunk's number is its nonce and the header is its associated data, so nothing can be reordered,
+ * cut off or relabelled without the key. Each stream is for one thread.
  */
 final class Chunks {
   static final int KEY_BYTES = 32;
@@ -39,7 +39,6 @@ final class Chunks {
     return new Encrypting(new DataOutputStream(target));
   }
 
-  /** {@code name} is for messages. */
   InputStream decrypting(InputStream source, String name) {
     return new Decrypting(new DataInputStream(source), name);
   }

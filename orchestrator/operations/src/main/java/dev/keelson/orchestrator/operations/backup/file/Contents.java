@@ -7,7 +7,8 @@ import java.util.Map;
  *
  * @param keys the cluster's keys, as texts by their path in the certificate directory
  * @param config the server's {@code config.yaml} and {@code config.yaml.d/NAME.yaml}, if it has any
- * @param named the other files that its flags name, by their path in the certificate directory or else the absolute one
+ * @param named the other files that the server's flags name, by path: relative if in the certificate directory, else
+ *     absolute
  */
 public record Contents(Map<String, String> keys, Map<String, String> config, Map<String, String> named) {
   public Contents {

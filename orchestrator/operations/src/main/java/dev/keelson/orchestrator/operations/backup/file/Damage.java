@@ -2,7 +2,7 @@ package dev.keelson.orchestrator.operations.backup.file;
 
 import dev.keelson.base.UserError;
 
-/** The sentences for a backup that is no longer as it was written. */
+/** Creates the errors for a damaged backup. */
 final class Damage {
   private static final String REMEDY = "copy it again from where it was saved, or use another backup";
 

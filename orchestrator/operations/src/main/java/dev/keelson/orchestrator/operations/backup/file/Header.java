@@ -13,7 +13,7 @@ import java.util.Arrays;
  * The beginning of a backup: a fixed line, the format's version, the length of this record, the record as JSON, and the
  * SHA-256 of all that. Every later format must keep this frame, so that damage is not taken for a newer format.
  *
- * @param salt for the derivation of a key from the secret
+ * @param salt the salt for deriving a key from the secret
  * @param sealedKey the key of the body, encrypted with the derived key
  */
 record Header(Manifest manifest, String salt, String sealedKey) {
@@ -24,7 +24,9 @@ record Header(Manifest manifest, String salt, String sealedKey) {
   private static final int FIXED_BYTES = MAGIC.length + 2 * Integer.BYTES;
   private static final int JSON_BYTES_MAX = 32 << 10;
 
-  /** @param bytes as in the file */
+  /**
+   * @param bytes the header as stored in the file
+   */
   record Read(Header header, ByteBuffer bytes) {}
 
   byte[] encode() {

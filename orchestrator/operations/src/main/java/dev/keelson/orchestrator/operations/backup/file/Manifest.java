@@ -9,23 +9,24 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * What a backup says about itself without its secret.
+ * The unencrypted metadata of a backup.
  *
  * @param cluster the UID of the namespace kube-system, which a restore keeps; else {@code storeClusterId}
  * @param storeClusterId etcd's cluster id, in hexadecimal
- * @param time as in RFC 3339
- * @param version of the program that wrote it
- * @param server the name of the member whose state it has
+ * @param time when it was taken, in RFC 3339 format
+ * @param version the version of the program that wrote it
+ * @param server the name of the member that was backed up
  * @param reason such as "scheduled" or "manual"
- * @param tokenId of the server token that encrypts it; empty if a passphrase does
- * @param volumesSince in seconds since 1970; its owner's later snapshots are this backup's. 0 if it has taken none
- * @param volumesOwner the {@link #ownerId} of its snapshots; a number, because earlier manifests may lack only those
+ * @param tokenId the ID of the server token that encrypts it; empty if a passphrase does
+ * @param volumesSince the epoch second after which the owner's snapshots belong to this backup; 0 if it took none
+ * @param volumesOwner the {@link #ownerId} of its snapshots; a number, because only numeric fields may be absent in
+ *     older manifests
  */
 public record Manifest(String cluster, String storeClusterId, String time, long revision, String version,
     String server, String reason, String tokenId, long volumesSince, long volumesOwner) {
   /** The reason of a backup that lacks a chosen volume. */
   public static final String INCOMPLETE = "incomplete";
-  /** The reason of a backup that is saved while volumes take long. It lasts until the next backup. */
+  /** The reason of a backup that is saved during a slow backup of volumes. It is kept until the next backup. */
   public static final String INTERIM = "interim";
   /** Explains {@link #lacksVolumes} to the user. */
   public static final String LACK = "some chosen volumes have only an earlier snapshot, or none";
@@ -43,17 +44,17 @@ public record Manifest(String cluster, String storeClusterId, String time, long 
     return reason.equals(INCOMPLETE) || reason.equals(INTERIM);
   }
 
-  /** Whether it is an incomplete backup of 0.2.0, which does not tell which volumes it lacks. */
+  /** Whether it is an incomplete backup of 0.2.0, which does not record which volumes it lacks. */
   public boolean lacksUnknownVolumes() {
     return reason.equals(INCOMPLETE) && volumesSince == 0;
   }
 
-  /** Stands for a {@link Copy#server}. */
+  /** Hashes a {@link Copy#server} to a number. */
   public static long ownerId(String owner) {
     return UUID.nameUUIDFromBytes(owner.getBytes(StandardCharsets.UTF_8)).getMostSignificantBits();
   }
 
-  /** The copy that this backup has taken. Only its time is from the same clock as the manifest's. */
+  /** Returns the copy that this backup took. Only the owner's copies are timed by the same clock as the manifest. */
   public Optional<Copy> ownCopy(List<Copy> newestFirst) {
     return newestFirst.stream().filter(copy -> ownerId(copy.server()) == volumesOwner).filter(copy -> {
       var saved = Instant.parse(copy.time());
@@ -62,8 +63,9 @@ public record Manifest(String cluster, String storeClusterId, String time, long 
   }
 
   /**
-   * The copies that stand for this backup: each owner's newest that was catalogued after its own, and then its own,
-   * the only one that retention keeps for it. Without an own copy, it is the newest.
+   * Returns the copies that a restore of this backup may use, best first: each owner's newest copy that is newer than
+   * the backup's own, then its own, which is the only one that retention keeps for it. Without an own copy, returns the
+   * newest.
    */
   public List<Copy> choices(List<Copy> newestFirst) {
     var own = ownCopy(newestFirst);
@@ -73,7 +75,7 @@ public record Manifest(String cluster, String storeClusterId, String time, long 
     var owners = new HashSet<String>();
     var choices = newestFirst.subList(0, newestFirst.indexOf(own.get()) + 1).stream()
         .filter(copy -> owners.add(copy.server()) || copy.equals(own.get())).toList();
-    // A restore reads one repository, so it could not fall back from another to its own.
+    // A restore reads one repository, so it could not fall back to the own copy in a different one.
     return choices.stream().allMatch(copy -> copy.base().equals(own.get().base())) ? choices : List.of(own.get());
   }
 

@@ -13,7 +13,7 @@ import java.util.zip.Checksum;
 import java.util.zip.InflaterInputStream;
 import java.util.zip.ZipException;
 
-/** The encrypted part of a backup. One thread. */
+/** Reads the encrypted part of a backup. Only the thread that opened the {@link BackupFile} uses it. */
 public final class UnlockedBackup {
   private final String name;
   private final Body body;
@@ -49,14 +49,14 @@ public final class UnlockedBackup {
     var _ = read(name, body, StoreState::check);
   }
 
-  /** As {@link #verify}; returns whether the store has an ASCII text, whose first letter must not recur in it. */
+  /** Verifies the store, and returns whether it contains an ASCII text. The text's first letter must not recur. */
   public boolean verifyAndFind(String text) throws IOException {
     var search = new TextSearch(text);
     var _ = read(name, body, dump -> StoreState.check(new CheckedInputStream(dump, search)));
     return search.getValue() > 0;
   }
 
-  /** Its value is 1 once the text has passed. */
+  /** Searches a stream. The value becomes 1 once the text was seen. */
   private static final class TextSearch implements Checksum {
     private final String text;
     private int matched;

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** How S3-compatible storage is reached. Nothing is taken from the environment, and there is no default endpoint. */
+/** The connection flags for S3-compatible storage. The environment is ignored, and the endpoint has no default. */
 public final class S3Flags {
   private static final String DEFAULT_REGION = "us-east-1";
   private static final int PORT_MAX = 65_535;
@@ -41,7 +41,7 @@ public final class S3Flags {
     return Stream.of(endpoint, credentials, region, authorities).anyMatch(Objects::nonNull);
   }
 
-  /** These flags, and for each that is not given, that of {@code defaults}. */
+  /** Returns these flags, with the missing ones taken from {@code defaults}. */
   public S3Flags or(S3Flags defaults) {
     var merged = new S3Flags();
     merged.endpoint = endpoint == null ? defaults.endpoint : endpoint;
@@ -73,8 +73,8 @@ public final class S3Flags {
   }
 
   /**
-   * What an agent needs to reach the restic repositories in a directory or bucket. A bucket is tried first, because
-   * restic retries one that it cannot reach for minutes.
+   * Returns the settings with which an agent reaches the restic repositories in a directory or bucket. Tests the bucket
+   * first, because restic would retry an unreachable one for minutes.
    */
   public Repository repository(String base) throws IOException {
     if (!S3Url.isOne(base)) {

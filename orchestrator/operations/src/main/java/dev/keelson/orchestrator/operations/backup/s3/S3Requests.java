@@ -16,7 +16,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 
-/** Makes signed requests with the bucket in the path, and words their failures. */
+/** Sends signed path-style S3 requests, and turns their failures into readable errors. */
 final class S3Requests {
   private static final Set<Integer> TRANSIENT = Set.of(408, 429, 500, 502, 503, 504);
 
@@ -57,7 +57,7 @@ final class S3Requests {
     return response;
   }
 
-  /** The document of a successful response. S3 reports some failures with the status 200. */
+  /** Returns the XML body of a successful response. S3 reports some failures with the status 200. */
   XmlElement document(Request request, S3Url url, String root) throws IOException {
     var response = send(request, url);
     return xml(response).filter(document -> document.name().equals(root)).orElseThrow(() -> refusal(response, url));

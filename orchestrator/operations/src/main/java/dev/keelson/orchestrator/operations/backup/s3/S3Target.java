@@ -124,7 +124,7 @@ public final class S3Target implements BackupTarget {
     }
   }
 
-  /** A bucket with Object Lock refuses objects and parts without a checksum; that of the signature does not count. */
+  /** A bucket with Object Lock refuses objects and parts without a checksum; the signature's hash does not count. */
   private Request put(S3Url url, byte[] body) {
     try {
       var checksum = Base64.getEncoder().encodeToString(MessageDigest.getInstance("MD5").digest(body));

@@ -28,10 +28,7 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Sends the library's requests. Its own transport follows redirects to other hosts, takes no CA, and has no time limit
- * for writes.
- */
+/** Replaces the S3 library's transport, which follows redirects, accepts no custom CA, and has no write timeout. */
 final class S3Transport implements HttpClient {
   /** The largest body of a request or response. */
   static final int PART_BYTES = 8 << 20;

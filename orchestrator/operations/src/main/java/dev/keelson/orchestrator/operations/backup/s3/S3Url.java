@@ -4,9 +4,9 @@ import dev.keelson.base.UserError;
 import java.util.regex.Pattern;
 
 /**
- * {@code s3://BUCKET/KEY}.
+ * A URL of the form {@code s3://BUCKET/KEY}.
  *
- * @param key of an object or a folder; empty for the whole bucket
+ * @param key the key of an object or a folder; empty for the whole bucket
  */
 public record S3Url(String bucket, String key) {
   private static final String SCHEME = "s3://";

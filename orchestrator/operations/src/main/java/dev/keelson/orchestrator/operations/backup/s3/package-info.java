@@ -1,8 +1,9 @@
 /**
- * S3-compatible storage as a target for backups. A library signs the requests; they go only to the configured
- * endpoint, with the configured credentials.
+ * S3-compatible storage as a target for backups. A library signs the requests; they go only to the configured endpoint,
+ * with the configured credentials.
  *
- * <p>Enter at {@link dev.keelson.orchestrator.operations.backup.s3.S3Flags}. Calls block, and keep no connection.
+ * <p>Start at {@link dev.keelson.orchestrator.operations.backup.s3.S3Flags}. Calls block the caller's thread, and keep
+ * no connection.
  *
  * <p>Must not know: when backups are taken, what is in them.
  */

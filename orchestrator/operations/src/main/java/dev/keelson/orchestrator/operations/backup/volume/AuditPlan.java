@@ -11,15 +11,15 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Decides what the check of one volume's snapshots has found. Pure.
+ * Derives the catalog's new audit record from the check of one volume's snapshots. Has no side effects.
  *
- * @param audit what the catalog is to say from now on
+ * @param audit the record to store in the catalog
  * @param isNews whether a snapshot was lost since the last check
  */
 record AuditPlan(Audit audit, boolean isNews) {
   private static final Duration READING_PERIOD = Duration.ofDays(30);
 
-  /** The part of the data that a scheduled check reads, so that each is read within a month. */
+  /** Returns the part of the data that a scheduled check reads, such as "3/8", so that all is read within a month. */
   static String part(Duration interval, long round) {
     if (interval.isZero()) {
       return "";
@@ -33,7 +33,7 @@ record AuditPlan(Audit audit, boolean isNews) {
   /**
    * Compares the survey with the catalog.
    *
-   * @param record with only the copies in the repository that was checked, newest first; at least one
+   * @param record the volume's record, with only the copies in the checked repository, newest first; at least one
    * @param restore the first revision after the last restore of the cluster; 0 if there was none
    */
   static AuditPlan of(BackupRecord record, Survey survey, VolumeBackups.Series series, long restore) {
@@ -44,8 +44,8 @@ record AuditPlan(Audit audit, boolean isNews) {
       case LOST -> true;
       case UNKNOWN -> before.lost().contains(copy.snapshot());
     }).toList();
-    // Others are absent for good reasons: a restored catalog names some that were pruned later, other servers prune
-    // theirs at any time, and those of named backups are deleted by hand.
+    // Only these copies must exist. A restored catalog lists copies that were pruned later, other servers prune theirs
+    // at any time, and copies of named backups are deleted by hand.
     var expected = Stream.concat(Stream.of(Moment.END), series.retained().stream())
         .flatMap(moment -> own.stream().filter(moment::includes).limit(1)).filter(copy -> copy.revision() >= restore)
         .collect(Collectors.toSet());

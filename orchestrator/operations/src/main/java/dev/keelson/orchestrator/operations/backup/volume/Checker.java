@@ -23,7 +23,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** Has the agents check each repository, and writes what they find into the catalog. */
+/** Asks the agents to check each repository, and writes their findings into the catalog. */
 public record Checker(RestClient client, VolumeSettings settings, VolumeBackups.Series series,
     Consumer<String> progress) {
   /** Why a node has given no verdict. */

@@ -16,9 +16,9 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Reaches the volumes through the server's API.
+ * Implements {@link VolumeBackups} through the server's API.
  *
- * @param kubeconfig an administrator's; read for each backup, because the server renews it
+ * @param kubeconfig an administrator's kubeconfig; read for each backup, because the server renews it
  */
 public record ClusterVolumes(Path kubeconfig, InstantSource clock, Consumer<String> progress) implements VolumeBackups {
   private static final Duration PATIENCE = Duration.ofSeconds(30);

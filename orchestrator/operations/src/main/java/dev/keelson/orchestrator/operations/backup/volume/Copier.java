@@ -32,7 +32,7 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Has the agents back up the chosen volumes, one group at a time, and adds the snapshots to the catalog. */
+/** Asks the agents to back up the chosen volumes, one group at a time, and adds the snapshots to the catalog. */
 public record Copier(RestClient client, VolumeSettings settings, VolumeBackups.Round round, InstantSource clock,
     Consumer<String> progress) {
   private static final int NAMES_MAX = 10;
@@ -72,7 +72,7 @@ public record Copier(RestClient client, VolumeSettings settings, VolumeBackups.R
     return summary(lacking);
   }
 
-  /** Takes the claims by their cause. It gives only the first cause, because each can fill several lines. */
+  /** Summarizes the failed claims, which are keyed by cause. Quotes only the first cause, because each can be long. */
   private static Optional<String> summary(Map<String, List<LocalClaim>> lacking) {
     var others = lacking.values().stream().skip(1).flatMap(List::stream).toList();
     var rest = others.isEmpty() ? "" : " (" + others.size() + " more failed for "
@@ -96,7 +96,7 @@ public record Copier(RestClient client, VolumeSettings settings, VolumeBackups.R
     return Optional.ofNullable(known.get(claim.volume().name()));
   }
 
-  /** The time only limits the copy's age. That it follows the last good backup does not rest on the clock. */
+  /** Whether a copy is newer than the last good backup, judged by revision. The clock only limits the copy's age. */
   private boolean hasReusableCopy(BackupRecord record) {
     return copies(record).filter(copy -> copy.server().equals(round.owner())).limit(1).anyMatch(copy -> {
       var time = Instant.parse(copy.time());
@@ -109,7 +109,7 @@ public record Copier(RestClient client, VolumeSettings settings, VolumeBackups.R
     return record.copies().stream().filter(copy -> copy.base().equals(settings.base()));
   }
 
-  /** Takes and returns a {@link Handling#mount}. */
+  /** Backs up one group. Takes the known {@link Handling#mount}, and returns the one that the node reported. */
   private Optional<String> copy(List<LocalClaim> group, String mount, Repository repository)
       throws IOException, InterruptedException {
     var node = group.getFirst().node();
@@ -121,7 +121,7 @@ public record Copier(RestClient client, VolumeSettings settings, VolumeBackups.R
     }
     var results = new Agents(client).run(node, Jobs.create(Job.Kind.BACKUP, items, repository), settings.timeout(),
         line -> progress.accept(names(group) + ": " + line)).results();
-    // As precise as the time of the store's backup, which must not seem to be the earlier one.
+    // Whole seconds, like the time of the store's backup, which must not appear to be earlier.
     var time = clock.instant().truncatedTo(ChronoUnit.SECONDS).toString();
     long revision = catalog.revision();
     var ownMount = Optional.ofNullable(results.get("mountPoint")).filter(point -> point.startsWith("/"))

@@ -22,7 +22,7 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
- * The nodes that can be asked about snapshots. Only those that have or had a volume get its password.
+ * The nodes that can be asked about snapshots. Only nodes that have or had a volume get its password.
  *
  * @param ready whether each node is up
  * @param homes the node of each local volume
@@ -41,7 +41,7 @@ record Holders(RestClient client, Map<String, Boolean> ready, Map<String, String
     return new Holders(client, ready, homes, busy);
   }
 
-  /** The node that must have the snapshot: its writer, or else the volume's. Empty if both have left the cluster. */
+  /** Returns the node that must have the snapshot: its writer, or else the volume's node. Empty if both are gone. */
   String of(String volume, Copy copy) {
     return ready.containsKey(copy.node()) ? copy.node() : homes.getOrDefault(volume, "");
   }
@@ -50,7 +50,7 @@ record Holders(RestClient client, Map<String, Boolean> ready, Map<String, String
     return ready.getOrDefault(node, false);
   }
 
-  /** Runs a job CHECK or REHEARSE for one volume. */
+  /** Runs a CHECK or REHEARSE job for one volume. */
   Verdict ask(String node, Job job, Duration timeout, Consumer<String> progress)
       throws IOException, InterruptedException {
     var results = new Agents(client).run(node, job, timeout, progress).results();

@@ -12,7 +12,7 @@ import java.security.SecureRandom;
 import java.util.HexFormat;
 import java.util.List;
 
-/** What the jobs of this package have in common. */
+/** Builds the jobs that this package sends to agents. */
 final class Jobs {
   private Jobs() {}
 
@@ -20,12 +20,12 @@ final class Jobs {
     return new Job(HexFormat.of().toHexDigits(new SecureRandom().nextLong()), kind, "", items, repository, Peer.NONE);
   }
 
-  /** For a job that uses only the volume's repository. */
+  /** Returns an item for a job that uses only the volume's repository, not its data. */
   static Item item(RestClient client, String volume, List<String> snapshots, Handling handling) {
     return new Item(volume, 0, false, volume, new Catalog(client).password(volume), snapshots, handling);
   }
 
-  /** Words a failure. Throws if it only means that the server is stopping, which is no failure of the backup. */
+  /** Returns a failure's message. Throws if the thread was interrupted: a stopping server is not a failed backup. */
   static String cause(Exception failed) throws InterruptedException {
     if (Thread.interrupted()) {
       throw new InterruptedException();

@@ -53,7 +53,7 @@ public record LocalClaim(PersistentVolumeClaim claim, PersistentVolume volume, S
         .map(Map.Entry::getValue).toList();
   }
 
-  /** Empty once a transfer only cleans up. A pod's finalizer can prolong that forever, and must not stop backups. */
+  /** Returns the volume's transfer, unless it only cleans up: a pod's finalizer could then block backups forever. */
   static Optional<Transfer> transferAtWork(PersistentVolume volume) {
     return Transfer.of(volume).filter(transfer -> transfer.canAbort() || transfer.phase() == Transfer.Phase.COMMITTED);
   }

@@ -8,12 +8,16 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Decides which snapshots of one volume to delete after their check. Pure. */
+/** Decides which snapshots of one volume to delete after their check. Has no side effects. */
 record PrunePlan(List<Deletion> deletions) {
-  /** @param kept intact in the same repository; the node checks again that they exist */
+  /**
+   * @param kept the intact snapshots that stay in the repository; the node checks again that they exist
+   */
   record Deletion(String node, List<String> snapshots, List<String> kept) {}
 
-  /** @param record with only the copies in the repository that was checked, newest first */
+  /**
+   * @param record the volume's record, with only the copies in the checked repository, newest first
+   */
   static PrunePlan of(BackupRecord record, Survey survey, VolumeBackups.Series series) {
     return new PrunePlan(deletions(record.copies(), own(record, series), survey, series.retained()));
   }

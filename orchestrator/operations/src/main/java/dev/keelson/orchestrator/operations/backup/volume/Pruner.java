@@ -35,7 +35,7 @@ public record Pruner(RestClient client, VolumeSettings settings, VolumeBackups.S
     return deleted;
   }
 
-  /** The catalog comes last, so that an interrupted deletion is repeated. */
+  /** Updates the catalog last, so that an interrupted deletion is repeated. */
   private int delete(BackupRecord record, PrunePlan.Deletion deletion, Repository repository)
       throws InterruptedException {
     try {

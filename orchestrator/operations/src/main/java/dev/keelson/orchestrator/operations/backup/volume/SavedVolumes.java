@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What a backup of the store says about volumes.
+ * The volume catalog and related objects inside a backup of the store.
  *
  * @param existing the names of its PersistentVolumes
  * @param key the Secret with the key to the repositories; empty if only a KMS can decrypt it

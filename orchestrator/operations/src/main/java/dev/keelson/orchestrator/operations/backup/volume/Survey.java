@@ -6,10 +6,10 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What nodes have said about the snapshots of one volume. Each may have a directory of its own, or share it.
+ * The nodes' check results for the snapshots of one volume. Nodes may share a repository directory, or not.
  *
  * @param holders the node that must have each snapshot
- * @param verdicts of the nodes that have responded
+ * @param verdicts the result from each node that responded
  */
 public record Survey(Map<String, String> holders, Map<String, Verdict> verdicts) {
   /** What is known about a snapshot. */

@@ -21,7 +21,7 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Has the agents read or restore the snapshots that a restore of one backup would use. It repairs nothing. */
+/** Asks the agents to read or restore the snapshots that a restore of one backup would use. It repairs nothing. */
 public record Verifier(RestClient client, S3Flags s3, Duration timeout, Consumer<String> out) {
   /** How thoroughly a snapshot is checked. */
   public enum Depth {
@@ -31,7 +31,7 @@ public record Verifier(RestClient client, S3Flags s3, Duration timeout, Consumer
     RESTORE
   }
 
-  /** Throws a {@link UserError} unless each was found intact. Findings go into the catalog, for the next backup. */
+  /** Throws a {@link UserError} unless all snapshots are intact. Findings go into the catalog, for the next backup. */
   public void run(Manifest backup, SavedVolumes saved, Depth depth) throws InterruptedException {
     var holders = Holders.list(client);
     var live = new Catalog(client).all().stream()
@@ -96,7 +96,7 @@ public record Verifier(RestClient client, S3Flags s3, Duration timeout, Consumer
     return record.copies().stream().anyMatch(each -> each.snapshot().equals(copy.snapshot()));
   }
 
-  /** A snapshot that the catalog no longer has was pruned, which is no fault of the repository. */
+  /** Records a result. A snapshot that is no longer in the catalog was pruned, so it does not count as lost. */
   private void note(BackupRecord now, Copy copy, String problem, String reread) {
     new Catalog(client).audit(now.volume(), copy.base(), audit -> {
       var lost = new ArrayList<>(audit.lost());

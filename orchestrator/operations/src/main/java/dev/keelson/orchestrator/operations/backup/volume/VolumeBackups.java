@@ -7,7 +7,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** The part of a backup that is in restic repositories. An owner is a series of store backups with one retention. */
+/**
+ * Copies, checks and prunes the volumes of a backup, which are kept in restic repositories. The owner of a copy is the
+ * series of store backups whose retention decides when the copy is deleted.
+ */
 public interface VolumeBackups {
   /** The owner of the copies that belong to named backups, which are never deleted. */
   String PINNED = "";
@@ -23,7 +26,7 @@ public interface VolumeBackups {
   /**
    * The store's backups, on which the retention of the owner's copies depends.
    *
-   * @param interval of the schedule, which reads a part of the data each time; zero for none
+   * @param interval the backup interval, or zero without a schedule; each scheduled check reads a part of the data
    */
   record Series(String owner, List<Moment> retained, Duration interval) {}
 

@@ -14,7 +14,7 @@ import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.TypeConversionException;
 
-/** Which volumes are backed up, and where. */
+/** The flags that select which volumes are backed up, and where. */
 public final class VolumeFlags {
   @Option(names = "--backup-volumes", paramLabel = "CLAIMS", converter = VolumeChoice.Converter.class,
       description = "Include the data of these claims' local volumes: all, namespace:NAME, class:NAME or"
@@ -36,7 +36,7 @@ public final class VolumeFlags {
     }
   }
 
-  /** Gives a location one spelling, because those of snapshots are compared with it. */
+  /** Normalizes a location, because it is compared with the locations of snapshots. */
   public static final class Base implements ITypeConverter<String> {
     @Override
     public String convert(String text) {
@@ -66,7 +66,7 @@ public final class VolumeFlags {
     return repository != null && S3Url.isOne(repository);
   }
 
-  /** These flags, and for each that is not given, that of {@code defaults}. */
+  /** Returns these flags, with the missing ones taken from {@code defaults}. */
   public VolumeFlags or(VolumeFlags defaults) {
     var merged = new VolumeFlags();
     merged.choices = choices.isEmpty() ? defaults.choices : choices;

@@ -11,7 +11,7 @@ public record VolumeSettings(List<VolumeChoice> choices, String base, S3Flags s3
     return choices.stream().anyMatch(choice -> choice.matches().test(claim));
   }
 
-  /** Changes when a backup with the former settings cannot stand in for a new one. */
+  /** Returns the settings whose change makes a new backup due. */
   public String fingerprint() {
     return choices + base;
   }

@@ -1,7 +1,8 @@
 /**
- * Chooses the volumes of a backup, has their agents copy them, checks the copies, and deletes old ones.
+ * Chooses the volumes of a backup, asks their agents to copy them, checks the copies, and deletes old ones.
  *
- * <p>Enter at {@link dev.keelson.orchestrator.operations.backup.volume.VolumeBackups}. All state is in the catalog.
+ * <p>Start at {@link dev.keelson.orchestrator.operations.backup.volume.VolumeBackups}. Calls block the caller's thread.
+ * All state is in the catalog.
  *
  * <p>Must not know: the store's backups apart from their manifests and catalogs, how agents run restic.
  */

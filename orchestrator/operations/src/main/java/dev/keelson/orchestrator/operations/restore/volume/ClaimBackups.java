@@ -17,13 +17,14 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * The backups of all claims that have had one name. Pure. A {@link UserError} says how to choose among them.
+ * Chooses among the backups of all claims that have had the same name. If the choice is ambiguous, a {@link UserError}
+ * tells the user how to resolve it.
  *
- * @param volume that of the present claim; empty if there is none
- * @param records one for each volume, that of the present claim first
+ * @param volume the volume of the current claim; empty if there is none
+ * @param records one record per volume, the current claim's first
  */
 public record ClaimBackups(ObjectKey claim, String volume, List<BackupRecord> records) {
-  /** Throws if there are none. */
+  /** Reads the claim's backups from the catalog. Throws if there are none. */
   public static ClaimBackups read(ApiClient client, ObjectKey claim) {
     var found = of(new Catalog(client).all(), claim,
         client.find(PersistentVolumeClaim.TYPE, claim).map(present -> present.spec().volumeName()).orElse(""));
@@ -70,7 +71,7 @@ public record ClaimBackups(ObjectKey claim, String volume, List<BackupRecord> re
     });
   }
 
-  /** Lines about the claims of this name whose data is not in the chosen backup. */
+  /** Returns a hint for each other claim of this name whose data is not in the chosen backup. */
   List<String> alternatives(String chosenVolume) {
     return unrelated().stream().filter(record -> !record.volume().equals(chosenVolume))
         .map(record -> claim + ": another claim of this name has backups too; \"keelson volumes restore " + claim
@@ -92,7 +93,7 @@ public record ClaimBackups(ObjectKey claim, String volume, List<BackupRecord> re
     return left.isEmpty() ? records : left;
   }
 
-  /** More than one if claims share the latest time, or if a later backup has an earlier time than it. */
+  /** Returns the newest backup up to a time; several if claims share that time, or if times and revisions disagree. */
   private List<BackupRecord> until(Instant limit) {
     var earlier = each().filter(each -> !time(first(each)).isAfter(limit)).toList();
     var latest = earlier.stream().map(each -> time(first(each))).max(Comparator.naturalOrder()).orElse(limit);
@@ -104,7 +105,7 @@ public record ClaimBackups(ObjectKey claim, String volume, List<BackupRecord> re
         matches.add(byClock);
       });
     }
-    // Only the store's revision orders the backups of different claims. Those of 0.2.0 have none.
+    // Only the store's revision orders the backups of different claims. Backups from 0.2.0 have no revision.
     long revision = matches.stream().mapToLong(each -> first(each).revision()).max().orElse(0);
     earlier.stream().filter(each -> !latest.equals(limit) && revision > 0 && first(each).revision() > revision)
         .max(Comparator.comparingLong(each -> first(each).revision())).ifPresent(matches::add);

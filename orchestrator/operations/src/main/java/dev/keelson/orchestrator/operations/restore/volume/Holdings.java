@@ -20,11 +20,12 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.stream.Stream;
 
 /**
- * What all nodes report about their data. Nodes that no longer exist are in no collection.
+ * The volume data that each node reports. Nodes that no longer exist do not appear. {@link #read} queries the nodes in
+ * parallel; the result does not change afterwards.
  *
  * @param down the nodes that are not Ready, or have not reported since a restore of the cluster
- * @param failures why each of the other nodes without an inventory has none
- * @param outdated those of the failures that run a release which cannot have received a volume
+ * @param failures the cause for each other node that returned no inventory
+ * @param outdated the failed nodes whose release is too old to have received a volume
  */
 public record Holdings(Map<String, Inventory> inventories, Set<String> down, Map<String, String> failures,
     Set<String> outdated) {
@@ -70,7 +71,7 @@ public record Holdings(Map<String, Inventory> inventories, Set<String> down, Map
     return down.contains(node) || failures.containsKey(node);
   }
 
-  /** The nodes that may have any volume, and have not said so. */
+  /** Returns the nodes that returned no inventory, and so may have any volume. */
   List<String> unasked() {
     return Stream.concat(down.stream(), failures.keySet().stream()).filter(node -> !outdated.contains(node)).toList();
   }

@@ -33,7 +33,10 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Restores the claims whose data is on no running node. Data that has survived is newer than its backup, and stays. */
+/**
+ * Restores the claims whose data is on no running node. Surviving data is newer than its backup, and is kept. Only the
+ * command's thread uses an instance.
+ */
 public final class MissingVolumes {
   private static final Duration PATIENCE = Duration.ofSeconds(60);
   private static final Duration POLL = Duration.ofSeconds(1);
@@ -61,7 +64,7 @@ public final class MissingVolumes {
     this.clock = clock;
   }
 
-  /** Pods may take long to stop, so no claim waits for those of another. Throws if any claim is left in doubt. */
+  /** Runs the restores concurrently, because pods may be slow to stop. Throws if any claim is left in doubt. */
   public void restore() throws InterruptedException {
     var holdings = settle(LocalClaim.list(client));
     var catalog = new Catalog(client).all();
@@ -125,7 +128,7 @@ public final class MissingVolumes {
     return Stream.of(holdings.unasked().stream(), holders, starting).flatMap(names -> names).distinct().toList();
   }
 
-  /** A node can then seem to lack its data. A committed transfer never ends if its target is lost. */
+  /** During a transfer, a node can seem to lack its data. A committed one to a lost node never ends, so is ignored. */
   private static boolean isInTransfer(LocalClaim claim, Holdings holdings) {
     return claim.runningTransfer().filter(transfer -> transfer.phase() != Transfer.Phase.COMMITTED
         || holdings.inventories().containsKey(claim.node())).isPresent();
@@ -202,14 +205,14 @@ public final class MissingVolumes {
     }
   }
 
-  /** Where another claim of its pods is being restored; empty if none is. */
+  /** Returns the node to which another claim of the same pods is being restored; empty if there is none. */
   private String nodeOfGroup(LocalClaim claim) {
     return groups.stream().filter(group -> group.contains(claim)).flatMap(List::stream).filter(started::contains)
         .flatMap(other -> client.find(PersistentVolume.TYPE, ObjectKey.of(other.volume())).stream())
         .flatMap(volume -> Transfer.of(volume).stream()).map(Transfer::target).findFirst().orElse("");
   }
 
-  /** Such a volume was created after the backup, perhaps for a claim whose name the restored store has too. */
+  /** Reports data without a PersistentVolume. It was created after the backup, perhaps under a reused claim name. */
   private void nameOrphans(Holdings holdings) {
     var known = client.list(PersistentVolume.TYPE, Selection.ALL).stream().map(PersistentVolume::name)
         .collect(Collectors.toSet());

@@ -11,11 +11,11 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * Looks for data of a claim outside the place that its volume names. Pure. A restored store knows nothing of later
- * moves, so such data may be the newest. It may as well be stale, and only the administrator can tell.
+ * Looks for data of a claim outside the place that its volume names. A restored store knows nothing of later moves, so
+ * such data may be the newest. It may as well be stale, and only the administrator can tell.
  */
 record OtherCopies(LocalClaim claim, Holdings holdings) {
-  /** Where newer data may be, and how to use it. */
+  /** Returns a message that says where newer data may be, and how to use it. */
   Optional<String> doubt() {
     var copies = unexplained();
     if (copies.isEmpty()) {
@@ -26,14 +26,14 @@ record OtherCopies(LocalClaim claim, Holdings holdings) {
         + copies.getFirst().location() + "\"");
   }
 
-  /** The node that would have the data, if it is Ready and does not say. */
+  /** Returns a message about a Ready node that may have the data, but failed to report. */
   Optional<String> silence() {
     return holdings.failures().entrySet().stream()
         .filter(each -> each.getKey().equals(claim.node()) || !holdings.outdated().contains(each.getKey()))
         .findFirst().map(each -> "node " + each.getKey() + " is Ready and may have the data, but " + each.getValue());
   }
 
-  /** The complete ones first. */
+  /** Returns the copies that the volume's history does not account for, complete ones first. */
   private List<PlacedCopy> unexplained() {
     var volume = claim.volume();
     var history = RestoreHistory.of(volume);
@@ -48,7 +48,7 @@ record OtherCopies(LocalClaim claim, Holdings holdings) {
         }).sorted(Comparator.comparing(each -> each.copy().role() == NodeCopy.Role.INCOMING)).toList();
   }
 
-  /** Follows the nodes' notes on where the volume went, as far as one that has not answered. */
+  /** Follows the nodes' records of where the volume was moved, and returns the first node that has not responded. */
   Optional<String> lastHolder() {
     var node = claim.node();
     for (var seen = new HashSet<String>(); seen.add(node); ) {

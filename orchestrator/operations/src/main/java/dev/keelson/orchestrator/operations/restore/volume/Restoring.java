@@ -27,14 +27,14 @@ import java.util.function.Consumer;
  * Restores one claim at a time.
  *
  * @param base the location of the repositories, if it is not the recorded one
- * @param allowsOlder whether the user accepts older data than there is, or may be
+ * @param allowsOlder whether the user accepts a backup although newer data exists or may exist
  */
 public record Restoring(RestClient client, S3Flags s3, Optional<String> base, boolean allowsOlder,
     Consumer<String> out) {
-  /** They are listed in an annotation. */
+  /** The limit on snapshots to try, because they are listed in an annotation. */
   private static final int CANDIDATES_MAX = 100;
 
-  /** With an empty node, one is chosen. */
+  /** Restores a claim. If {@code node} is empty, a node is chosen. */
   public void restore(ObjectKey claim, Wanted wanted, Optional<ObjectKey> into, String node)
       throws IOException, InterruptedException {
     var backups = ClaimBackups.read(client, claim);
@@ -49,7 +49,7 @@ public record Restoring(RestClient client, S3Flags s3, Optional<String> base, bo
     new Moving(client, out).follow(start(backups, from, Optional.empty(), into.orElse(claim), where));
   }
 
-  /** Whoever restores a claim that has its data wants to go back. Otherwise the user may believe that it is lost. */
+  /** Warns of a surviving copy that the user may believe lost. Restoring a claim that has its data is a rollback. */
   private Optional<String> doubt(ObjectKey key, BackupRecord from) {
     var claim = find(key);
     if (claim.flatMap(LocalClaim::runningTransfer).filter(running -> !running.isMove()).isPresent()) {
@@ -67,7 +67,7 @@ public record Restoring(RestClient client, S3Flags s3, Optional<String> base, bo
   }
 
   /**
-   * Says which backup it is, waits for the download, and returns the name of the volume.
+   * Starts the restore, prints the chosen backup, waits for the download, and returns the name of the volume.
    *
    * @param store the backup of the store that the data is to match
    */
@@ -121,7 +121,7 @@ public record Restoring(RestClient client, S3Flags s3, Optional<String> base, bo
     new Moving(client, out).follow(volume);
   }
 
-  /** Programs of 0.2.0 cannot read such a transfer, and so never end it. A server's agent is upgraded with it. */
+  /** Programs of 0.2.0 cannot read such a transfer, and would never finish it. A server's agent is upgraded with it. */
   private void requireUpgraded(String source, String target) throws IOException, InterruptedException {
     for (var node : client.list(Node.TYPE, Selection.ALL, each -> each.editStatus().removeImages())) {
       boolean takesPart = Machines.isServer(node) || node.name().equals(source) || node.name().equals(target);

@@ -4,12 +4,12 @@ import java.time.Instant;
 
 /** The backup of a claim that a user asks for. */
 public sealed interface Wanted {
-  /** The user has named none. */
+  /** The newest backup, which is the default. */
   record Newest() implements Wanted {}
 
-  /** The newest up to a time, by the clocks of the servers that saved them. */
+  /** The newest backup up to a time, by the clock of the server that saved it. */
   record Until(Instant time) implements Wanted {}
 
-  /** The snapshot whose id begins like this. */
+  /** The snapshot whose id has this prefix. */
   record Snapshot(String id) implements Wanted {}
 }
