@@ -14,7 +14,7 @@ import dev.keelson.orchestrator.user.User;
 import java.util.List;
 import java.util.Optional;
 
-/** Reads the watch caches. A resource that this server does not serve has no objects. Any thread that may block. */
+/** Reads the watch caches. A resource that this server does not serve has no objects. Thread-safe; may block. */
 record CachedSource(ApiServer server, User user) implements Source {
   CatalogLookup caches() {
     return server.caches();
@@ -25,7 +25,7 @@ record CachedSource(ApiServer server, User user) implements Source {
     return server.access().allows(attributes(attempt));
   }
 
-  /** As in a direct request: a RoleBinding grants nothing cluster-scoped, except for its own Namespace. */
+  /** Builds the attributes of a direct request: a RoleBinding grants nothing cluster-scoped but its own Namespace. */
   Attributes attributes(Source.Attempt attempt) {
     var type = attempt.type();
     boolean isNamespace = Ref.of(type, "", attempt.name()).is(Namespace.TYPE);

@@ -30,7 +30,7 @@ final class DiagnosisJson {
     return json.put("more", diagnosis.more()).put("pending", diagnosis.pending());
   }
 
-  /** A copy that also says what could not be checked. */
+  /** Returns a copy with one more sentence under "failed". */
   static ObjectNode andFailed(ObjectNode json, String sentence) {
     var copy = json.deepCopy();
     copy.withArrayProperty("failed").add(sentence);
@@ -45,7 +45,7 @@ final class DiagnosisJson {
         .put("remedy", WorkloadsPage.shortened(finding.remedy()));
     finding.timing().since().ifPresent(since -> json.put("since", since.toString()));
     var related = json.putArray("related");
-    // Pods last, so that many of them do not displace the ConfigMap that they lack.
+    // Pods last, so that many of them do not displace a missing ConfigMap.
     finding.related().stream().sorted(Comparator.comparing(other -> other.is(Pod.TYPE))).limit(RELATED_MAX)
         .forEach(other -> write(other, related.addObject()));
     if (finding.related().size() > RELATED_MAX) {
@@ -60,7 +60,7 @@ final class DiagnosisJson {
     return json;
   }
 
-  /** The name of a missing object is whatever a user has written into a reference. */
+  /** Shortens the name, because for a missing object it is arbitrary text from a user's reference. */
   private static void write(Ref ref, ObjectNode json) {
     json.put("group", ref.group()).put("resource", ref.resource()).put("kind", ref.kind())
         .put("namespace", ref.namespace()).put("name", WorkloadsPage.shortened(ref.name()));

@@ -21,26 +21,28 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
- * Bounds what polling costs. Diagnoses run on a few threads, which end when they are idle. A user's requests for the
- * same scope share one run, and its result is reused in proportion to the time that it took. Any thread that may block.
+ * Runs diagnoses on a small thread pool, to limit the cost of polling. A user's requests for the same scope share one
+ * run, whose result is reused for a time proportional to its duration. Thread-safe; {@link #get} blocks.
  */
 final class DiagnosisRuns implements AutoCloseable {
   static final int OF_ONE_USER_MAX = 8;
   private static final int THREADS = 2;
   private static final int KEPT_MAX = 32;
-  /** So one viewer keeps a thread busy for at most a fifth of the time. */
+  /** A result is reused for this multiple of its run time, so one viewer uses at most a fifth of a thread. */
   private static final int REUSE_FACTOR = 4;
   private static final Duration CURRENT_FOR = Duration.ofSeconds(5);
   private static final Duration AGE_MAX = Duration.ofMinutes(1);
 
   private final InstantSource clock;
-  /** Not virtual threads: a long computation would keep their carriers from serving requests. */
+  /** Platform threads, because a long computation on a virtual thread would keep its carrier from serving requests. */
   private final ThreadPoolExecutor threads = new ThreadPoolExecutor(THREADS, THREADS, 10, TimeUnit.SECONDS,
       new ArrayBlockingQueue<>(KEPT_MAX), Thread.ofPlatform().name("diagnosis-", 0).daemon().factory());
   /** The oldest first. Guarded by this. */
   private final Map<Key, Run> runs = new LinkedHashMap<>();
 
-  /** @param isPermitted whether the user still has the permissions with which it was made */
+  /**
+   * @param isPermitted whether the user still has the permissions that the run used
+   */
   record Result(ObjectNode json, BooleanSupplier isPermitted) {}
 
   private record Key(User user, Scope scope) {}
@@ -59,9 +61,9 @@ final class DiagnosisRuns implements AutoCloseable {
   }
 
   /**
-   * After {@code patience}, the run goes on for a later request, and this one gets the previous result.
+   * Returns a diagnosis. After {@code patience}, returns the previous result; the run continues for a later request.
    *
-   * @throws Refusal 429 if there is none, or if too many runs wait
+   * @throws Refusal 429 if there is no previous result, or if too many runs wait
    */
   ObjectNode get(User user, Scope scope, Duration patience, Supplier<Result> work) {
     var key = new Key(user, scope);
@@ -83,7 +85,7 @@ final class DiagnosisRuns implements AutoCloseable {
     }
   }
 
-  /** An old result still shows its findings, but must not pass for a verdict that all is well. */
+  /** Marks an old result as incomplete, so that it is not taken as proof that all is well. */
   private ObjectNode withAge(Timed timed) {
     var age = Duration.between(timed.ended(), clock.instant());
     return age.compareTo(CURRENT_FOR) <= 0 ? timed.result().json() : DiagnosisJson.andFailed(timed.result().json(),

@@ -36,7 +36,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Serves the findings of all checks, each with the last change before it, within the user's permissions. */
+/**
+ * Serves the findings of all checks, each with the last change before it, within the user's permissions. Thread-safe:
+ * request threads call it, and the checks run on the threads of {@link DiagnosisRuns}.
+ */
 public final class FindingRoutes {
   public static final String PATH = WorkloadsPage.FINDINGS_PATH;
   private static final Logger LOG = LoggerFactory.getLogger(FindingRoutes.class);
@@ -138,7 +141,7 @@ public final class FindingRoutes {
     });
   }
 
-  /** Caching every resource would cost memory, so one is added only while the history shows an unfinished deletion. */
+  /** Checks the cached resources. Others are cached only if the history shows a pending deletion, to save memory. */
   private Stream<Check<?>> finalizerChecks(boolean withHistory) {
     var deleting = (withHistory ? terminating() : List.<ObjectName>of()).stream()
         .flatMap(object -> server.caches().resource(object.group(), object.resource()).stream());

@@ -15,7 +15,7 @@ import dev.keelson.orchestrator.types.core.v1.Pod;
 import dev.keelson.orchestrator.types.core.v1.PodPhase;
 import java.util.List;
 
-/** Explains a pod that the scheduler is done with. The causes are those of its findings, also before they are due. */
+/** Explains a pod that no longer waits for the scheduler, using its findings, even those within their grace period. */
 final class PodProgress {
   private PodProgress() {}
 
@@ -56,7 +56,7 @@ final class PodProgress {
     };
   }
 
-  /** The pod is a target if its spec may have to change, and otherwise its node is. */
+  /** Points the remedy at the pod if its spec may have to change, and otherwise at its node. */
   private static Remedy remedy(Pod pod, Finding cause) {
     boolean onNode = cause.look().equals(Look.why(Ref.of(Pod.TYPE, pod))) && !PodPhases.isEnded(pod);
     return Remedy.of(cause.remedy(),

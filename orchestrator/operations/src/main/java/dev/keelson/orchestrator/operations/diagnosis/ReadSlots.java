@@ -8,8 +8,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * Limits the explanations that read objects at a time. Their reads take slots of the controllers and skip flow control,
- * and each may hold the pods of a namespace in memory. Any thread that may block.
+ * Limits how many explanations read objects concurrently. Their reads use the controllers' slots and bypass flow
+ * control, and each may hold all pods of a namespace in memory. Thread-safe; {@link #run} blocks.
  */
 final class ReadSlots {
   static final int RUNNING_MAX = 4;

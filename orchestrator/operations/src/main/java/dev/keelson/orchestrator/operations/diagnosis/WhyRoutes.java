@@ -23,7 +23,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 
-/** Serves explanations. Objects are read as the user, except for the state that the scheduler's filters need. */
+/**
+ * Serves explanations of why a pod does not run and how a Service's traffic flows. Objects are read as the user, except
+ * for the state that the scheduler's filters need. Thread-safe; runs on request threads.
+ */
 public final class WhyRoutes {
   public static final String POD = "/keelson/v1/why/pod";
   public static final String SERVICE = "/keelson/v1/why/service";
@@ -81,7 +84,7 @@ public final class WhyRoutes {
     return ServiceFacts.read(client, service, source);
   }
 
-  /** Both become segments of an API path, so they are checked first. */
+  /** Reads and validates two query parameters, which become segments of an API path. */
   private static ObjectKey key(ApiCall call, String namespace, String name) {
     var key = new ObjectKey(call.query().text(namespace), call.query().text(name));
     check(namespace, Names.label(key.namespace()));

@@ -1,9 +1,9 @@
 /**
  * The routes that report what is broken, why a pod does not run, and where the path to a Service breaks.
  *
- * <p>Enter at {@link dev.keelson.orchestrator.operations.diagnosis.FindingRoutes} or
- * {@link dev.keelson.orchestrator.operations.diagnosis.WhyRoutes}. Requests run on virtual threads. They share limits
- * on their number, and recent diagnoses under a lock. Only a request starts any work.
+ * <p>Start at {@link dev.keelson.orchestrator.operations.diagnosis.FindingRoutes} or
+ * {@link dev.keelson.orchestrator.operations.diagnosis.WhyRoutes}. Requests run on virtual threads, and diagnoses on a
+ * small pool of platform threads, which caches recent results. Only a request starts any work.
  *
  * <p>Must not know: the store, or how the console shows an explanation.
  */

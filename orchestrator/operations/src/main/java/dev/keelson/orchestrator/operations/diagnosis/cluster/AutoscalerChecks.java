@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Autoscalers that cannot read their target or their metrics. */
+/** Finds autoscalers that cannot read their target or their metrics. */
 final class AutoscalerChecks {
   /** New pods have no metrics until they are ready and have been measured twice. */
   private static final Duration GRACE = Duration.ofMinutes(3);
@@ -33,7 +33,7 @@ final class AutoscalerChecks {
         (autoscaler, facts) -> failure(autoscaler).map(each -> finding(autoscaler, each, facts)).stream().toList()));
   }
 
-  /** Scaling is disabled while a user has scaled the target to zero. */
+  /** Ignores ScalingDisabled, which only means that a user has scaled the target to zero. */
   private static Optional<HorizontalPodAutoscalerCondition> failure(HorizontalPodAutoscaler autoscaler) {
     return Stream.of("AbleToScale", "ScalingActive").flatMap(type -> autoscaler.status().condition(type).stream())
         .filter(condition -> condition.isFalse() && !condition.reason().equals("ScalingDisabled")).findFirst();

@@ -15,11 +15,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Certificates in TLS Secrets and CA bundles that have expired, or will soon. */
+/** Finds certificates in TLS Secrets and CA bundles that have expired, or will soon. */
 final class CertificateChecks {
   private static final String KEY = "tls.crt";
   private static final Duration AHEAD_MAX = Duration.ofDays(30);
-  /** For a Secret that a person has to renew, however short its lifetime is. */
+  /** The minimum warning time for a Secret that must be renewed by hand. */
   private static final Duration MANUAL_AHEAD_MIN = Duration.ofDays(14);
   /** Issuers renew when a third of the lifetime is left, so with a sixth the renewal is overdue. */
   private static final int LIFETIME_PARTS = 6;

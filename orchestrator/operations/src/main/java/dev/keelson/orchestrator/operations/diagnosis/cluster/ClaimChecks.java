@@ -23,7 +23,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** Claims that cannot bind, or have lost their volume. */
+/** Finds claims that cannot bind, or have lost their volume. */
 record ClaimChecks(PersistentVolumeClaim claim, Facts facts) {
   private static final Duration PROVISIONING_GRACE = Duration.ofMinutes(1);
   private static final String STATIC_ONLY = "kubernetes.io/no-provisioner";

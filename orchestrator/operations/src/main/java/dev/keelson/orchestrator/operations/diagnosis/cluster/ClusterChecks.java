@@ -6,7 +6,7 @@ import dev.keelson.orchestrator.types.ObjectType;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The checks of this package. */
+/** Lists the checks of this package. */
 public final class ClusterChecks {
   private ClusterChecks() {}
 

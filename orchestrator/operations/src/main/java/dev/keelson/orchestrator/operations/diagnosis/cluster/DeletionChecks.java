@@ -40,11 +40,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Objects and namespaces whose deletion does not finish. */
+/** Finds objects and namespaces whose deletion does not finish. */
 final class DeletionChecks {
   private static final String CODE = "StuckDeleting";
   private static final Duration GRACE = Duration.ofMinutes(1);
-  /** For deletions that only wait for other objects, such as pods with a long grace period. */
+  /** The grace period for deletions that only wait for other objects, such as pods with a long grace period. */
   private static final Duration CONTENT_GRACE = Duration.ofMinutes(5);
   private static final String RELEASE =
       "Start the controller that handles the finalizer; if it is gone for good, remove the finalizer from the object.";

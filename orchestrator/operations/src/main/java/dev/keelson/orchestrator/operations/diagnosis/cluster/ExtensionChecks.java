@@ -28,11 +28,11 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** Admission webhooks and aggregated APIs that the API server cannot call. The checks themselves call nothing. */
+/** Finds admission webhooks and aggregated APIs that the API server cannot call. The checks make no calls. */
 final class ExtensionChecks {
   /** An extension is usually registered together with the Deployment that serves it. */
   private static final Duration START_GRACE = Duration.ofMinutes(1);
-  /** Without a further call, nothing tells whether the webhook was repaired. */
+  /** How long a failed call is reported; without another call, it is unknown whether the webhook was repaired. */
   private static final Duration FAILURE_SHOWN = Duration.ofMinutes(10);
   private static final int HTTPS = 443;
 
@@ -87,7 +87,7 @@ final class ExtensionChecks {
             .since(outage.first()));
   }
 
-  /** Conditions have whole seconds, and the endpoints follow a moment later. */
+  /** Returns when a pod last became ready, plus 2 s: conditions have whole seconds, and endpoints lag behind. */
   private static Instant lastReady(Ref service, Facts facts) {
     return facts.find(Service.TYPE, service.namespace(), service.name())
         .map(found -> LabelSelector.ofLabels(found.spec().selector())).filter(selector -> !selector.isEverything())

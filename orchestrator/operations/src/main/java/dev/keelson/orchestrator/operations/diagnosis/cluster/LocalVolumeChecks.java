@@ -22,7 +22,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** Claims whose data is on a node that is gone, or is missing from the last backup. */
+/** Finds claims whose data is on a node that is gone, or is missing from the last backup. */
 final class LocalVolumeChecks {
   /** A restore loses the writes since the backup, so it is not advised for a machine that only reboots. */
   private static final Duration REBOOT_GRACE = Duration.ofMinutes(5);

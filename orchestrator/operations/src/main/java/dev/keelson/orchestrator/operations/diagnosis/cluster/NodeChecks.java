@@ -13,7 +13,7 @@ import dev.keelson.orchestrator.view.AnyCondition;
 import java.time.Duration;
 import java.util.List;
 
-/** Nodes that are fenced, lost, not ready or short of resources. No edit of the Node causes these. */
+/** Finds nodes that are fenced, lost, not ready or short of resources. Edits of a Node are never blamed for these. */
 final class NodeChecks {
   private static final Duration JOIN_GRACE = Duration.ofMinutes(1);
   private static final List<Pressure> PRESSURES = List.of(

@@ -18,7 +18,7 @@ import dev.keelson.orchestrator.value.Quantity;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Quotas that leave no room for another object, and so for a rolling update. */
+/** Finds quotas that are used up, which also blocks rolling updates. */
 final class QuotaChecks {
   private static final List<ObjectType<?>> CREATORS =
       List.of(ReplicaSet.TYPE, StatefulSet.TYPE, DaemonSet.TYPE, Job.TYPE, CronJob.TYPE, ReplicationController.TYPE);

@@ -2,7 +2,8 @@
  * The checks of what workloads depend on: nodes, claims, quotas, autoscalers, certificates, extensions of the API, and
  * finalizers.
  *
- * <p>Enter at {@link dev.keelson.orchestrator.operations.diagnosis.cluster.ClusterChecks}. No state.
+ * <p>Start at {@link dev.keelson.orchestrator.operations.diagnosis.cluster.ClusterChecks}. The checks are stateless,
+ * and run on the diagnosis threads.
  *
  * <p>Must not know: HTTP, the history, or where the objects come from.
  */

@@ -9,8 +9,8 @@ import java.util.function.Predicate;
 /**
  * Looks for problems in objects of one kind. Both functions are pure.
  *
- * @param concerns whether an object can have a finding at any time, whatever the other objects are. The result is
- *     remembered for each version, so that healthy objects are not parsed at each request.
+ * @param concerns a filter that says from the object alone whether it could ever have a finding. The result is cached
+ *     for each version of the object, so that healthy objects are not parsed at each request.
  * @param examine called only for the objects that the check concerns
  */
 public record Check<T extends ApiObject>(

@@ -9,7 +9,7 @@ import java.util.List;
  * @param more whether findings were left out
  * @param unchecked the resources that the user may not read
  * @param failed sentences about what could not be checked for another reason
- * @param pending how many objects are not right yet, but within their grace period
+ * @param pending how many objects are unhealthy, but still within their grace period
  */
 public record Diagnosis(
     List<Finding> findings, boolean more, List<String> unchecked, List<String> failed, int pending) {

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** One list of objects, indexed on demand, so that many Services do not each search all pods. One thread. */
+/** Indexes a list on demand, so that Services do not each search all pods. Only the diagnosis thread uses it. */
 final class EntryIndex {
   private final List<Entry> all;
   private final Map<String, Map<String, List<Entry>>> byLabel = new HashMap<>();
@@ -45,7 +45,7 @@ final class EntryIndex {
     return Collections.unmodifiableMap(labels);
   }
 
-  /** For events. */
+  /** Returns the events about the object with this UID, oldest first. */
   List<Entry> involving(String uid) {
     if (byInvolvedUid.isEmpty()) {
       byInvolvedUid.putAll(all.stream()

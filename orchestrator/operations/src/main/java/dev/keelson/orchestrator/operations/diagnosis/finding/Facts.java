@@ -28,8 +28,9 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * The objects that one user may read. They are frozen, and have no managedFields. The namespace of a cluster-scoped
- * object is empty. Lists parse an object each time that it is read, so stop early where possible. One thread.
+ * Gives checks the objects that one user may read. The objects are immutable and have no managedFields. The namespace
+ * of a cluster-scoped object is empty. Lists parse an object on each access, so stop early where possible. An instance
+ * serves one diagnosis or explanation, on one thread.
  */
 public final class Facts {
   private static final String CERTIFICATE = "tls.crt";
@@ -130,12 +131,12 @@ public final class Facts {
     });
   }
 
-  /** Unlike a refused read, this does not mark the resource as unchecked. */
+  /** Whether the user may list them. Unlike a refused read, it does not mark the resource as unchecked. */
   public boolean mayList(ObjectType<?> type, String namespace) {
     return allows(type, "", "") || allows(type, namespace, "");
   }
 
-  /** Unlike a refused read, this does not mark the resource as unchecked. */
+  /** Whether the user may read the object. Does not mark the resource as unchecked. */
   public boolean mayRead(ObjectType<?> type, String namespace, String name) {
     return mayList(type, namespace) || allows(type, namespace, name);
   }
@@ -145,12 +146,12 @@ public final class Facts {
     return List.copyOf(unchecked);
   }
 
-  /** The permissions on which the results so far rest. */
+  /** The permissions that the reads so far have used. */
   public List<Source.Attempt> granted() {
     return decisions.keySet().stream().filter(attempt -> decisions.getOrDefault(attempt, false)).toList();
   }
 
-  /** Not parsed; none if the user may not list them. */
+  /** Lists unparsed entries; none if the user may not list them. */
   List<Entry> entries(ObjectType<?> type, String namespace) {
     return index(type, namespace).map(EntryIndex::all).orElse(List.of());
   }
@@ -159,7 +160,7 @@ public final class Facts {
     return source.isNamespaced(type);
   }
 
-  /** Of a Secret, checks get only the keys and the public certificate, so that no finding can quote a value. */
+  /** Parses an entry. A Secret keeps only its keys and public certificate, so that no finding can quote a value. */
   static <T extends ApiObject> T view(ObjectType<T> type, Entry entry) {
     if (!type.group().isEmpty() || !type.plural().equals(Secret.TYPE.plural())) {
       return type.view(entry.shared());

@@ -9,19 +9,19 @@ import java.util.stream.Stream;
 /**
  * One problem of one object. Findings with the same object, code and variant are reported as one.
  *
- * @param related the affected objects, and those that the cause names
- * @param suspects the objects whose last change may have caused it; at first, the object itself
+ * @param related the affected objects, and the objects named in the cause
+ * @param suspects the objects whose last change may have caused the problem; initially the object itself
  * @param roots the objects whose own findings explain this one
  */
 public record Finding(
     Problem problem, Ref object, Timing timing, Look look, List<Ref> related, List<Ref> suspects, List<Ref> roots) {
-  /** An error does not work now. A warning is likely to become an error, or may be intended. */
+  /** ERROR means that something is broken now. WARNING means that it is likely to break, or may be intended. */
   public enum Severity { ERROR, WARNING }
 
   /** The cause and the remedy are one sentence each. */
   public record Problem(String code, String variant, Severity severity, String cause, String remedy) {}
 
-  /** Until {@code due}, the state is normal progress, and only counted */
+  /** Until {@code due}, the state counts as normal progress, and the finding is counted but not shown. */
   public record Timing(Optional<Instant> since, Instant due) {}
 
   public static Finding error(String code, Ref object, String cause, String remedy) {
@@ -37,7 +37,7 @@ public record Finding(
         List.of(object), List.of());
   }
 
-  /** When it began. Later changes are not named as its cause, so leave it out if it is not known. */
+  /** Sets when the problem began. Later changes are never blamed for it, so do not guess a time. */
   public Finding since(Instant began) {
     var known = Optional.of(began).filter(Instant.EPOCH::isBefore); // an absent time reads as Go's zero time
     return new Finding(problem, object, new Timing(known, timing.due()), look, related, suspects, roots);
@@ -48,7 +48,7 @@ public record Finding(
     return new Finding(problem, object, new Timing(timing.since(), due), look, related, suspects, roots);
   }
 
-  /** Keeps it apart from other findings with its object and code, for example by the name of a container. */
+  /** Distinguishes findings with the same object and code, for example by the name of a container. */
   public Finding variant(String variant) {
     return new Finding(new Problem(code(), variant, severity(), cause(), remedy()), object, timing, look, related,
         suspects, roots);
@@ -74,7 +74,7 @@ public record Finding(
     return new Finding(problem, object, timing, look, related, union(suspects, others), roots);
   }
 
-  /** For what no change has caused, such as an expiry. */
+  /** Marks a problem that no change has caused, such as an expiry. */
   public Finding withoutSuspects() {
     return new Finding(problem, object, timing, look, related, List.of(), roots);
   }
@@ -83,7 +83,7 @@ public record Finding(
     return consequenceOf(List.of(other));
   }
 
-  /** It is left out if another finding, at least as severe, is on one of these objects or was found in one. */
+  /** Hides this finding if one that is at least as severe is reported on, or was found in, one of these objects. */
   public Finding consequenceOf(Collection<Ref> others) {
     return new Finding(problem, object, timing, look, related, suspects, union(roots, others));
   }

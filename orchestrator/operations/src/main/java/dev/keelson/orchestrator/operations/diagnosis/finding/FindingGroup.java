@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Findings that are reported as one, such as those of the pods of a Deployment. One thread. */
+/** Findings that are reported as one, such as those of the pods of a Deployment. Only the diagnosis thread uses it. */
 final class FindingGroup {
   private final Finding first;
   private final boolean pending;
@@ -20,7 +20,7 @@ final class FindingGroup {
   private final Set<Ref> related = new LinkedHashSet<>();
   private final Set<Ref> suspects = new LinkedHashSet<>();
   private final Set<List<Ref>> rootsOfEach = new LinkedHashSet<>();
-  /** The sites of its consequences. */
+  /** The objects that have a problem as a consequence of this one. */
   private final Set<Ref> affected = new HashSet<>();
   private Optional<Instant> since = Optional.empty();
   private @Nullable FindingGroup cause;
@@ -61,7 +61,7 @@ final class FindingGroup {
     return !affected.isEmpty();
   }
 
-  /** Becomes a consequence only if each of its findings is explained: one lost node must not hide the other pods. */
+  /** Marks the group as a consequence only if all its findings are explained: a lost node must not hide other pods. */
   void explainBy(Map<Ref, List<FindingGroup>> bySite) {
     var causes = new LinkedHashSet<FindingGroup>();
     for (var roots : rootsOfEach) {

@@ -9,11 +9,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Collects the results of checks, merges them, drops mere consequences and sorts the rest. One thread. */
+/** Merges and sorts the results of checks, and drops mere consequences. Only the diagnosis thread uses it. */
 final class Findings {
   static final int REPORTED_MAX = 100;
   private static final int GROUPS_MAX = 2_000;
-  /** It does not depend on times, so that rows do not move between two polls. */
+  /** The order does not depend on times, so that rows do not move between two polls. */
   private static final Comparator<FindingGroup> ORDER =
       Comparator.comparing((FindingGroup group) -> group.first().severity())
           .thenComparing(group -> !group.hasConsequences())
@@ -43,12 +43,12 @@ final class Findings {
     }
   }
 
-  /** Call it once. */
+  /** Builds the result. Must be called only once, because it changes the groups. */
   Diagnosis conclude(Scope scope, List<String> unchecked, List<String> failed) {
     var bySite = new HashMap<Ref, List<FindingGroup>>();
     groups.values().stream().filter(group -> !group.isPending()).forEach(group ->
         group.sites().forEach(site -> bySite.computeIfAbsent(site, _ -> new ArrayList<>()).add(group)));
-    // In reverse, so that of two findings that explain each other, that of the earlier check stays.
+    // In reverse, so that of two findings that explain each other, the one from the earlier check stays.
     List.copyOf(groups.values()).reversed().forEach(group -> group.explainBy(bySite));
     var shown = groups.values().stream().filter(group -> !group.isConsequence() && group.touches(scope)).toList();
     var due = shown.stream().filter(group -> !group.isPending()).sorted(ORDER).toList();

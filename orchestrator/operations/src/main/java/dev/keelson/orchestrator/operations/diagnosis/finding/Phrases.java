@@ -3,7 +3,7 @@ package dev.keelson.orchestrator.operations.diagnosis.finding;
 import dev.keelson.orchestrator.types.batch.v1.Job;
 import dev.keelson.orchestrator.types.core.v1.Pod;
 
-/** Parts of causes and remedies. */
+/** Builds parts of the sentences for causes and remedies. */
 public final class Phrases {
   private Phrases() {}
 
@@ -20,7 +20,7 @@ public final class Phrases {
     return at < 0 ? text : text.substring(at + marker.length());
   }
 
-  /** Where the spec of an owner's pods is changed. That of a pod or a Job is mostly immutable. */
+  /** Says where to change the spec of an owner's pods. Pods and Jobs are mostly immutable, so they are replaced. */
   public static String where(Ref owner) {
     if (owner.is(Pod.TYPE)) {
       return "by editing and replacing the pod";

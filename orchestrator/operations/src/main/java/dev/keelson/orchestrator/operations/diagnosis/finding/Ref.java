@@ -3,7 +3,7 @@ package dev.keelson.orchestrator.operations.diagnosis.finding;
 import dev.keelson.orchestrator.types.ApiObject;
 import dev.keelson.orchestrator.types.ObjectType;
 
-/** Names an object, which need not exist. The names of the components are those of the JSON response. */
+/** Names an object, which need not exist. The components are named as in the JSON response. */
 public record Ref(String group, String resource, String kind, String namespace, String name) {
   public static Ref of(ObjectType<?> type, String namespace, String name) {
     return new Ref(type.group(), type.plural(), type.kind(), namespace, name);

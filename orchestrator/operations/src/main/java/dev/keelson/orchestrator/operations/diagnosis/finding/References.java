@@ -23,14 +23,14 @@ public final class References {
     return created(object).plus(GRACE);
   }
 
-  /** A parenthesis that names an object with a similar name, or nothing. */
+  /** Returns " (did you mean NAME?)" if an object has a similar name, or else an empty string. */
   public static String hint(Facts facts, ObjectType<?> type, Ref missing) {
     return !facts.mayList(type, missing.namespace()) ? "" : facts.labels(type, missing.namespace())
         .flatMap(all -> Spelling.nearest(missing.name(), all.keySet()))
         .map(name -> " (did you mean " + name + "?)").orElse("");
   }
 
-  /** Absent, with an empty kind and name, if the object has none. */
+  /** Returns the controller reference, or one with an empty kind and name if there is none. */
   public static OwnerReference controller(ApiObject object) {
     return object.controller().orElse(OwnerReference.ABSENT);
   }

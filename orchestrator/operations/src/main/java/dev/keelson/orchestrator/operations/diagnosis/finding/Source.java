@@ -6,7 +6,7 @@ import dev.keelson.orchestrator.types.ObjectType;
 import java.util.List;
 import java.util.Optional;
 
-/** All objects of the cluster, and one user's permissions. An empty namespace stands for all, or for none. */
+/** All objects of the cluster, and one user's permissions. An empty namespace means all, or cluster scope. */
 public interface Source {
   boolean allows(Attempt attempt);
 

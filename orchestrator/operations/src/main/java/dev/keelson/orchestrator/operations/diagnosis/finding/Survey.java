@@ -18,13 +18,13 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Runs checks on all objects of a scope. A server has one instance. Any thread that may block. */
+/** Runs checks on all objects of a scope. A server has one instance. Thread-safe; may block. */
 public final class Survey {
   private static final Logger LOG = LoggerFactory.getLogger(Survey.class);
   private static final int FAILURES_MAX = 10;
 
   private final Map<ObjectType<?>, List<Check<?>>> checks = new LinkedHashMap<>();
-  /** An entry is one version of an object, so a healthy one is parsed once, and forgotten when the cache drops it. */
+  /** The checks that concern each object version, so that a healthy one is parsed once. Evicted with the cache. */
   private final Map<Entry, List<Check<?>>> concerned = Collections.synchronizedMap(new WeakHashMap<>());
   /** Clients poll, so each kind of failure is logged only once. */
   private final Set<Class<?>> logged = ConcurrentHashMap.newKeySet();
@@ -34,14 +34,14 @@ public final class Survey {
   }
 
   /**
-   * For one object, its whole namespace is examined, because the cause is often in another object.
+   * Diagnoses a scope. For one object it examines the whole namespace, because the cause is often in another object.
    *
-   * @param extra for the scope's object, and for the kinds without checks of their own, if the user may list them
-   * @param isLate when it turns true, the rest is reported as not checked
+   * @param extra checks for the scope's object, and for listable kinds that have no checks of their own
+   * @param isLate once it returns true, the remaining objects are reported as not checked
    */
   public Diagnosis run(Facts facts, Scope scope, List<Check<?>> extra, BooleanSupplier isLate) {
     var pass = new Pass(facts, isLate);
-    // By name and first: the user may not be allowed to list them, and no limit must cut them off.
+    // Get the named objects first: the user may not be allowed to list them, and no limit must cut them off.
     scope.object().ifPresent(object -> pass.examineNamed(object, extra));
     if (!scope.namespace().isEmpty() && facts.mayRead(Namespace.TYPE, "", scope.namespace())) {
       pass.examineNamed(Ref.of(Namespace.TYPE, "", scope.namespace()), List.of());

@@ -1,7 +1,7 @@
 /**
- * What a check reads and returns, and how the results of all checks are combined.
+ * The framework for checks: their input, their findings, and how the findings of all checks are combined.
  *
- * <p>Enter at {@link dev.keelson.orchestrator.operations.diagnosis.finding.Check}. Facts belong to the thread of one
+ * <p>Start at {@link dev.keelson.orchestrator.operations.diagnosis.finding.Check}. Facts belong to the thread of one
  * diagnosis. The survey remembers, under a lock, which checks each cached object concerns.
  *
  * <p>Must not know: the checks, the history, HTTP.

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** The steps at which a packet arrives: the Service's name, addresses and ports. */
+/** Checks the first steps of a packet's path: the Service's name, addresses and ports. */
 final class AddressSteps {
   private static final String OTHER_PROXY = "service.kubernetes.io/service-proxy-name";
 

@@ -47,7 +47,7 @@ record EmptySelection(Service service, Facts facts) {
     return LabelSelector.ofLabels(service.spec().selector());
   }
 
-  /** A workload whose pods would match either wants none now, or has its own finding. */
+  /** Whether a workload's pods would match. Such a workload either wants no pods now, or has its own finding. */
   private boolean hasWorkload() {
     return any(Deployment.TYPE, each -> selects(each.spec().template()))
         || any(StatefulSet.TYPE, each -> selects(each.spec().template()) || selectsStoppedMember(each))
@@ -74,7 +74,7 @@ record EmptySelection(Service service, Facts facts) {
         && service.spec().selector().getOrZero(POD_NAME).startsWith(set.name() + "-");
   }
 
-  /** The likely names of a deleted workload. The history has a change only for one that did exist. */
+  /** Guesses the names of a deleted workload. Wrong guesses are harmless, because they have no history. */
   private List<Ref> deleted() {
     return Stream.concat(Stream.of(service.name()), service.spec().selector().values().stream())
         .flatMap(name -> Stream.<ObjectType<?>>of(Deployment.TYPE, StatefulSet.TYPE, DaemonSet.TYPE, Pod.TYPE)

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  */
 record Endpoint(String address, String node, List<Target> pods, List<Port> ports, boolean ready, boolean serving,
     boolean terminating) {
-  /** Those of the first of the Service's IP families that has any, so that a dual-stack pod counts once. */
+  /** Returns the endpoints of the first IP family that has any, so that a dual-stack pod counts once. */
   static List<Endpoint> of(ServiceFacts facts) {
     var slices = facts.slices().orElse(List.of());
     return facts.spec().ipFamilies().texts().stream().map(family -> slices.stream()
@@ -38,7 +38,7 @@ record Endpoint(String address, String node, List<Target> pods, List<Port> ports
         : List.of();
   }
 
-  /** The ready ones. If there are none, a proxy uses those that still respond while they terminate; DNS does not. */
+  /** Returns the ready endpoints. Without any, a proxy falls back to serving, terminating ones; DNS does not. */
   static List<Endpoint> usable(List<Endpoint> all, boolean headless) {
     var ready = all.stream().filter(Endpoint::ready).toList();
     return ready.isEmpty() && !headless

@@ -11,7 +11,7 @@ import dev.keelson.orchestrator.types.core.v1.ServiceExternalTrafficPolicy;
 import dev.keelson.orchestrator.types.core.v1.ServiceInternalTrafficPolicy;
 import java.util.List;
 
-/** The steps in which a node chooses an endpoint: EndpointSlices, readiness and traffic policies. */
+/** Checks the steps in which a node chooses an endpoint: EndpointSlices, readiness and traffic policies. */
 final class EndpointSteps {
   private EndpointSteps() {}
 

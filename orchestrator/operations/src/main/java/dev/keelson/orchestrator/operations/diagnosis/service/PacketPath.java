@@ -8,10 +8,9 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * The steps of a packet from a client to a Service's endpoints. The names of the components are those of the JSON
- * response.
+ * The steps of a packet from a client to a Service's endpoints. The components are named as in the JSON response.
  *
- * @param state that of the worst step
+ * @param state the state of the worst step
  */
 public record PacketPath(State state, String headline, List<Step> steps) {
   public static PacketPath of(ServiceFacts facts, ClusterNetwork network) {
@@ -33,7 +32,7 @@ public record PacketPath(State state, String headline, List<Step> steps) {
       steps.add(EndpointSteps.trafficPolicy(facts, usable));
     }
     steps.addAll(PolicySteps.of(facts, usable, network));
-    // Of several equally bad steps, the first is the cause.
+    // If several steps are equally bad, the first is the cause.
     var worst = steps.stream().max(Comparator.comparing(Step::state)).orElseThrow();
     var reaches = "Traffic reaches " + Step.count(usable.size(), "endpoint");
     return new PacketPath(worst.state(), switch (worst.state()) {

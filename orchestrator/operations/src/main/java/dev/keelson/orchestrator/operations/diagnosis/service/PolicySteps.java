@@ -17,11 +17,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The steps at which network policies can drop a packet. They see it after the Service's address is translated. */
+/** Checks whether network policies drop a packet. Policies apply after the Service's address is translated. */
 final class PolicySteps {
   private static final String EGRESS = "Egress policies";
   private static final String INGRESS = "Ingress policies";
-  /** Pairs of an endpoint and a port; each is checked against all policies of a namespace. */
+  /** The limit on endpoint and port pairs, because each is checked against all policies of a namespace. */
   private static final int DESTINATIONS_MAX = 200;
 
   private record Destination(Party server, Port port, Isolation ingress) {}
@@ -46,7 +46,7 @@ final class PolicySteps {
     }).toList();
   }
 
-  /** At most one more than is checked. */
+  /** Returns up to one more than the limit, so that the caller can detect truncation. */
   private static List<Destination> destinations(ServiceFacts facts, List<Endpoint> usable) {
     var byAddress = new HashMap<String, Pod>();
     facts.pods().orElse(List.of()).stream().filter(pod -> !PodPhases.isEnded(pod))

@@ -19,7 +19,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The steps from a Service to its pods: the selector and the target ports. */
+/** Checks the steps from a Service to its pods: the selector and the target ports. */
 final class SelectorSteps {
   private static final String SELECTOR = "Selector";
   private static final String PORTS = "Target ports";
@@ -38,7 +38,7 @@ final class SelectorSteps {
     var selector = LabelSelector.ofLabels(facts.spec().selector());
     var live = facts.pods().get().stream().filter(pod -> !PodPhases.isEnded(pod)).toList();
     var matching = live.stream().filter(pod -> selector.matches(pod.metadata().labels())).toList();
-    // Beside pods that have a selector's only label, the others just belong to other applications.
+    // If a selector with one label matches some pods, the other pods simply belong to other applications.
     var misses = matching.isEmpty() || selector.requirements().size() > 1 ? nearMisses(facts, live) : List.<Item>of();
     if (matching.isEmpty()) {
       return List.of(Step.of(SELECTOR, State.BROKEN, "No pod matches the selector " + selector).with(misses)

@@ -23,10 +23,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** The findings of Services and Ingresses. Of a healthy Service, only one pod and one EndpointSlice are read. */
+/** Checks Services and Ingresses. For a healthy Service, it reads only one pod and one EndpointSlice. */
 public final class ServiceChecks {
   private static final Duration ADDRESS_GRACE = Duration.ofMinutes(1);
-  /** Pods may pull large images. Those that fail have their own findings earlier. */
+  /** Pods may pull large images. Pods that fail get their own findings earlier. */
   private static final Duration READY_GRACE = Duration.ofMinutes(5);
   private static final int PODS_MAX = 20;
 

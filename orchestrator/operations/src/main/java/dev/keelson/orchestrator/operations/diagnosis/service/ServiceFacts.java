@@ -25,12 +25,12 @@ import java.util.function.Supplier;
 /**
  * The objects that determine a packet's path. What the user may not read is an empty Optional.
  *
- * @param pods all of the Service's namespace
+ * @param pods all pods in the Service's namespace
  * @param source the client, if the user has chosen one
  */
 public record ServiceFacts(Service service, Optional<List<Pod>> pods, Optional<List<EndpointSlice>> slices,
     NamespaceFacts namespace, Optional<Source> source) {
-  /** What network policies need of a namespace. */
+  /** A namespace's labels and network policies; each is empty if the user may not read it. */
   public record NamespaceFacts(
       String name, Optional<Map<String, String>> labels, Optional<List<NetworkPolicy>> policies) {}
 
@@ -48,7 +48,7 @@ public record ServiceFacts(Service service, Optional<List<Pod>> pods, Optional<L
             pod.namespace().equals(home.name()) ? home : namespace(client, pod.namespace()))));
   }
 
-  /** For the steps that need only the Service. */
+  /** Returns facts for the steps that need only the Service. */
   static ServiceFacts of(Service service) {
     return new ServiceFacts(service, Optional.empty(), Optional.empty(),
         new NamespaceFacts(service.namespace(), Optional.empty(), Optional.empty()), Optional.empty());

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * One step of a packet's path. The names of the components are those of the JSON response.
+ * One step of a packet's path. The components are named as in the JSON response.
  *
  * @param omitted how many items were left out
  */
@@ -15,7 +15,7 @@ public record Step(String title, State state, String summary, List<Item> items, 
   private static final int ITEMS_MAX = 10;
   private static final int TEXT_MAX = 500;
 
-  /** From the best to the worst. SKIPPED means that an earlier step left nothing to check. */
+  /** Ordered from best to worst. SKIPPED means that an earlier step left nothing to check. */
   public enum State { SKIPPED, FINE, UNKNOWN, WARNING, BROKEN }
 
   /** A fact, with the objects that it is about. */

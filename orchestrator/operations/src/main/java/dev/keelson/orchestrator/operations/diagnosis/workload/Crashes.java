@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Containers that exit or are killed. */
+/** Diagnoses containers that exit or are killed. */
 final class Crashes {
   /** After a run of this length, the node resets its restart back-off. */
   private static final Duration STABLE_RUN = Duration.ofMinutes(10);
@@ -28,7 +28,7 @@ final class Crashes {
     return definite(container).or(() -> isLooping(container) ? Optional.of(looping(container)) : single(container));
   }
 
-  /** By a reboot, after which the reason is unknown, or by a change of its image or size. */
+  /** Whether a reboot (which leaves the reason unknown), an image change or a resize stopped the container. */
   private static boolean wasInterrupted(ExaminedContainer container) {
     return container.lastExit().reason().endsWith("Unknown") || Stream.of("definition changed", "resize requires")
         .flatMap(text -> container.latestEvent("Killing", text).stream())
@@ -43,18 +43,18 @@ final class Crashes {
     return container.lastRun().compareTo(STABLE_RUN) < 0;
   }
 
-  /** A crashing container runs, and may be ready, between its exits. It must clearly outlast its previous run. */
+  /** A crashing container may be ready between exits, so it counts as recovered only after outlasting its last run. */
   static boolean hasRecovered(ExaminedContainer container) {
     var proven = container.startedAt().plus(container.lastRun().multipliedBy(2)).plus(Grace.RETRY);
     return container.isRunning() && (!isShortLived(container) || container.in().facts().now().isAfter(proven));
   }
 
-  /** For a container that is not restarted. */
+  /** Diagnoses the exit of a container that is not restarted. */
   static Finding ofFinalExit(ExaminedContainer container) {
     return definite(container).orElseGet(() -> failed(container));
   }
 
-  /** A slow leak kills a container too rarely for a crash loop. */
+  /** Warns of a recent OOM kill, because a slow leak kills a container too rarely to count as a crash loop. */
   static Optional<Finding> recentOutOfMemory(ExaminedContainer container) {
     var pod = container.in();
     return Optional.of(container).filter(each -> each.isRunning() && each.lastExit().reason().equals(OOM)
@@ -101,7 +101,7 @@ final class Crashes {
             container.title() + " was stopped because its postStart hook failed.", "Correct the hook"));
   }
 
-  /** Nodes drop events that repeat often, so an older one counts too if the exit code is that of a stop. */
+  /** Nodes drop frequent events, so an older one counts too if the exit code shows that the container was stopped. */
   static boolean explainsExit(Event stop, ExaminedContainer container) {
     return isDuringLastRun(stop, container) || Set.of(0, 137, 143).contains(container.lastExit().exitCode());
   }

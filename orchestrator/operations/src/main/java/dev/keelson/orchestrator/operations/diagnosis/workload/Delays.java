@@ -7,7 +7,7 @@ import dev.keelson.orchestrator.types.core.v1.PodCondition;
 import dev.keelson.orchestrator.types.core.v1.PodPhase;
 import dev.keelson.orchestrator.types.core.v1.PodReadinessGate;
 
-/** What a pod on a node waits for, if none of its containers has failed. Always has an answer. */
+/** Explains what a scheduled pod waits for, if none of its containers has failed. Always returns a finding. */
 final class Delays {
   private Delays() {}
 

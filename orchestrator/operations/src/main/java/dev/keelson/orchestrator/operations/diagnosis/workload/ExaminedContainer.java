@@ -11,9 +11,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 
-/** An init or app container of which the node has reported a status. */
+/** An init or app container, with the status that its node has reported. */
 record ExaminedContainer(ExaminedPod in, Container spec, ContainerStatus status) {
-  /** For the start of a sentence. */
+  /** Names the container, capitalized for the start of a sentence. */
   String title() {
     return (isInit() ? "Init container " : "Container ") + spec.name();
   }
@@ -50,7 +50,7 @@ record ExaminedContainer(ExaminedPod in, Container spec, ContainerStatus status)
     return lastExit().finishedAt().orElse(Instant.EPOCH);
   }
 
-  /** Zero if it failed to start, for which runtimes report the epoch as its start. */
+  /** Returns how long the last run took; zero if it failed to start, when runtimes report the epoch as start time. */
   Duration lastRun() {
     return Duration.between(lastExit().startedAt().filter(Instant.EPOCH::isBefore).orElse(exitedAt()), exitedAt());
   }

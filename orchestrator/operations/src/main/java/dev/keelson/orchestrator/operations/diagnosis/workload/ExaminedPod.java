@@ -38,7 +38,7 @@ record ExaminedPod(Pod pod, Ref owner, Facts facts) {
     return Ref.of(Node.TYPE, "", pod.spec().nodeName());
   }
 
-  /** In the order in which they start. Ephemeral containers do not affect a pod's health. */
+  /** Returns the containers in start order, without ephemeral ones, which do not affect a pod's health. */
   List<ExaminedContainer> containers() {
     return Containers.withResources(pod.spec()).stream().flatMap(spec -> Containers
         .findStatus(pod.status(), spec.name()).map(status -> new ExaminedContainer(this, spec, status)).stream())
@@ -69,7 +69,7 @@ record ExaminedPod(Pod pod, Ref owner, Facts facts) {
         .orElseGet(() -> References.created(pod));
   }
 
-  /** Ends a remedy that changes the pod's spec. */
+  /** Says where to change the pod's spec, as the end of a remedy. */
   String where() {
     var controller = References.controller(pod);
     if (owner.is(Pod.TYPE) && controller.isPresent()) {

@@ -2,15 +2,15 @@ package dev.keelson.orchestrator.operations.diagnosis.workload;
 
 import java.time.Duration;
 
-/** How long a state counts as normal progress. */
+/** The grace periods during which a state counts as normal progress and is not reported. */
 final class Grace {
   /** The objects of one manifest are not created at the same instant. */
   static final Duration APPLY = Duration.ofSeconds(5);
-  /** For a step that often succeeds at the next attempt. */
+  /** The wait for a step that often succeeds at the next attempt. */
   static final Duration RETRY = Duration.ofSeconds(30);
-  /** For what a terminating pod still holds: longer than the default termination grace period. */
+  /** The wait for a terminating pod to release a resource; longer than the default termination grace period. */
   static final Duration RELEASE = Duration.ofSeconds(45);
-  /** For a delay without a known cause. */
+  /** The wait before a delay without a known cause is reported. */
   static final Duration UNEXPLAINED = Duration.ofMinutes(2);
   static final Duration PULL = Duration.ofMinutes(5);
   /** How long an eviction or OOM kill is reported after the workload has recovered. */

@@ -7,7 +7,7 @@ import dev.keelson.orchestrator.types.core.v1.Secret;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** Images that a node cannot get. */
+/** Diagnoses images that a node cannot pull. */
 final class Images {
   private static final Pattern DENIED = Pattern.compile(
       "(?i)unauthorized|403 forbidden|access denied|denied:|authorization failed|authentication required|basic auth");

@@ -19,7 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Jobs and CronJobs. */
+/** Finds Jobs and CronJobs that fail or cannot create pods. */
 final class Jobs {
   /** Longer than the longest delay between two attempts of a Job. */
   private static final Duration NEXT_ATTEMPT = Duration.ofMinutes(11);
@@ -53,7 +53,7 @@ final class Jobs {
     if (refusal.isPresent()) {
       return List.of(refusal.get().finding(ref, template, facts));
     }
-    // A run that cannot start stays active, and reports the lack as an error.
+    // A run that cannot start stays active, and reports the missing object as an error.
     return Needs.lacking(Needs.toCreate(cronJob.namespace(), template), facts, "")
         .filter(lack -> cronJob.status().active().isEmpty() || lack.code().equals(Needs.PULL_SECRET))
         .map(lack -> lack.warning(ref, Phrases.where(ref)).pendingUntil(References.created(cronJob).plus(Grace.APPLY)))

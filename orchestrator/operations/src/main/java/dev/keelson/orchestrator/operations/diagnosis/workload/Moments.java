@@ -20,7 +20,7 @@ final class Moments {
     return event.lastTimestamp().orElseGet(() -> References.created(event));
   }
 
-  /** Of events within one second, the one that was written last. */
+  /** Returns the latest event. Among events of the same second, the one written last wins. */
   static Optional<Event> latest(Stream<Event> events) {
     return events.reduce((first, second) -> lastSeen(first).isAfter(lastSeen(second)) ? first : second);
   }

@@ -15,12 +15,12 @@ import java.util.Optional;
 /**
  * An object that a pod's spec requires.
  *
- * @param code of the finding if it is missing
- * @param keys those that a ConfigMap or Secret must have
+ * @param code the finding's code if the object is missing
+ * @param keys the keys that a ConfigMap or Secret must have
  * @param use the part of the spec that names it, such as "the volume data"
  */
 record Need(String code, ObjectType<?> type, Ref object, List<String> keys, String use) {
-  /** What is missing of a need. {@code fact} and {@code fix} are the starts of sentences. */
+  /** A missing object or key. {@code fact} and {@code fix} begin the sentences for cause and remedy. */
   record Lack(String code, Ref object, String fact, String fix) {
     Finding error(Ref owner, String where) {
       return linked(Finding.error(code, owner, fact + ".", remedy(where)));
@@ -31,7 +31,7 @@ record Need(String code, ObjectType<?> type, Ref object, List<String> keys, Stri
       return linked(Finding.warning(code, owner, fact + ", so " + effect + ".", remedy(where)));
     }
 
-    /** For a spec that is known to have worked: its owner's changes are not the cause. */
+    /** Blames only the missing object, for a spec that is known to have worked and so is not the cause. */
     Finding blamedFor(Finding finding) {
       return code.equals(Needs.PULL_SECRET) ? finding : new Finding(finding.problem(), finding.object(),
           finding.timing(), finding.look(), finding.related(), List.of(object), finding.roots());
@@ -47,7 +47,9 @@ record Need(String code, ObjectType<?> type, Ref object, List<String> keys, Stri
     }
   }
 
-  /** @param reported the error of a node or controller, which decides if the user may not read the object */
+  /**
+   * @param reported the error of a node or controller, used instead if the user may not read the object
+   */
   Optional<Lack> lack(Facts facts, String reported) {
     boolean readable = facts.mayRead(type, object.namespace(), object.name());
     if (facts.isMissing(type, object.namespace(), object.name()) || (!readable && isReportedMissing(reported))) {

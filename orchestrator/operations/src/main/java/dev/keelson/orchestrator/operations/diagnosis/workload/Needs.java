@@ -32,12 +32,12 @@ final class Needs {
     this.namespace = namespace;
   }
 
-  /** For a pod that exists. */
+  /** Returns what an existing pod needs to start. */
   static List<Need> toStart(Pod pod) {
     return collect(pod.namespace(), pod.spec()).all;
   }
 
-  /** For a pod that has yet to be admitted, and may get a node without its images. */
+  /** Returns what a new pod needs, which must also pass admission and may have to pull its images. */
   static List<Need> toCreate(String namespace, PodSpec spec) {
     var needs = collect(namespace, spec);
     needs.add("MissingPriorityClass", PriorityClass.TYPE, "", spec.priorityClassName(), "priorityClassName");

@@ -21,7 +21,7 @@ public final class PodCauses {
 
   private PodCauses() {}
 
-  /** For a pod that is not being deleted. Empty only if it works or has succeeded. */
+  /** Returns the problems of a pod that is not being deleted; empty only if it works or has succeeded. */
   public static List<Finding> of(Pod pod, Facts facts) {
     var examined = ExaminedPod.of(pod, facts);
     if (PodPhases.isEnded(pod)) {
@@ -108,7 +108,7 @@ public final class PodCauses {
         Crashes.cannotStart(container, message).pendingUntil(References.created(container.in().pod()).plus(grace)));
   }
 
-  /** For a pod in the phase Failed. */
+  /** Explains a pod in the phase Failed. */
   static Finding failure(ExaminedPod examined) {
     var status = examined.pod().status();
     if (status.reason().equals("Evicted")) {

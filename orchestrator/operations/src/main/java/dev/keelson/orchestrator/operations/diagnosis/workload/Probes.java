@@ -7,14 +7,14 @@ import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Probes that fail. */
+/** Diagnoses failing probes. */
 final class Probes {
   /** Keeps the product of two arbitrary settings within the range of an instant. */
   private static final long ALLOWANCE_SECONDS_MAX = Integer.MAX_VALUE;
 
   private Probes() {}
 
-  /** If a probe caused the container's last exit. Only events tell that. */
+  /** Returns a finding if a probe caused the container's last exit, which only events show. */
   static Optional<Finding> kill(ExaminedContainer container) {
     var spec = container.spec();
     var verb = " was stopped because it failed";
@@ -24,7 +24,7 @@ final class Probes {
             : failing(container, "Liveness", spec.livenessProbe(), verb));
   }
 
-  /** If the container runs, and a probe keeps it from being ready. */
+  /** Returns a finding if a probe keeps the running container from being ready. */
   static Optional<Finding> unready(ExaminedContainer container) {
     var spec = container.spec();
     if (!container.isRunning() || container.status().ready()) {

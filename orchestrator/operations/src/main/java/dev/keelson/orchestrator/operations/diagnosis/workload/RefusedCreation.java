@@ -25,13 +25,13 @@ record RefusedCreation(String message, Instant since) {
   private static final Pattern QUOTA = Pattern.compile("(exceeded|failed) quota: ([^,:]+)[,:] (.*)");
   private static final Pattern WEBHOOK = Pattern.compile("webhook \"([^\"]+)\"");
 
-  /** From the condition ReplicaFailure. */
+  /** Reads the refusal from a ReplicaFailure condition. */
   static Optional<RefusedCreation> of(AnyCondition failure) {
     return Optional.of(new RefusedCreation(failure.message(), failure.lastTransitionTime().orElse(Instant.EPOCH)))
         .filter(_ -> failure.isTrue() && failure.reason().equals("FailedCreate"));
   }
 
-  /** For kinds without that condition: the failures since the last success. */
+  /** Reads the refusal from the events since the last success, for kinds without a ReplicaFailure condition. */
   static Optional<RefusedCreation> inEvents(ApiObject workload, Facts facts) {
     var failures = facts.events(workload).reversed().stream()
         .takeWhile(event -> !event.reason().equals("SuccessfulCreate"))

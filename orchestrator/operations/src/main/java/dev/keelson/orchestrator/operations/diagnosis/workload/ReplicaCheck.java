@@ -21,7 +21,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** The problems of a workload that none of its pods shows. */
+/** Finds the problems of a workload that none of its pods shows. */
 record ReplicaCheck(Ref ref, Replicas workload, Facts facts) {
   static <T extends ApiObject> Check<T> of(ObjectType<T> type, Function<T, Replicas> read) {
     return new Check<>(type, object -> !object.isDeleting() && concerns(read.apply(object)),
@@ -45,7 +45,7 @@ record ReplicaCheck(Ref ref, Replicas workload, Facts facts) {
     if (!workload.isSettled()) {
       return unexplained().stream().toList();
     }
-    // Old pods can make up the count of ready ones while a new pod fails, and then that pod reports the lack.
+    // Old pods can make up the count of ready ones while a new pod fails, and then that pod reports what is missing.
     return Needs.lacking(workload.needs(), facts, "").filter(_ -> pods().stream().noneMatch(ReplicaCheck::isUnready))
         .map(lack -> lack.blamedFor(lack.warning(ref, Phrases.where(ref)))).toList();
   }
@@ -94,7 +94,7 @@ record ReplicaCheck(Ref ref, Replicas workload, Facts facts) {
       return Optional.empty();
     }
     var counts = workload.counts();
-    // Nothing tells when a spec was changed that its controller has not seen yet.
+    // The time of a spec change is unknown until its controller has seen it.
     var due = workload.isObserved() || workload.observed() == 0
         ? lastActivity(pods).plusSeconds(workload.minReadySeconds()).plus(Grace.UNEXPLAINED) : Instant.MAX;
     return Optional.of(Finding.error("PodsMissing", ref,

@@ -14,13 +14,13 @@ import dev.keelson.orchestrator.view.AnyCondition;
 import java.util.List;
 
 /**
- * What the kinds that keep a number of pods running have in common.
+ * A common view of Deployments, StatefulSets, DaemonSets, ReplicaSets and ReplicationControllers.
  *
  * @param observed the generation that the status describes
  */
 record Replicas(ApiObject object, PodSpec template, LabelSelector selector, Counts counts,
     List<? extends AnyCondition> conditions, long observed, int minReadySeconds) {
-  /** {@code created} counts the pods that exist; of a Deployment, only those of its current template. */
+  /** {@code created} counts the pods that exist; for a Deployment, only pods of its current template. */
   record Counts(int desired, int created, int ready) {}
 
   static Replicas of(Deployment deployment) {
@@ -51,7 +51,7 @@ record Replicas(ApiObject object, PodSpec template, LabelSelector selector, Coun
         status.conditions(), status.observedGeneration(), spec.minReadySeconds());
   }
 
-  /** A Deployment reports for its ReplicaSets, so nothing is expected of them. */
+  /** A Deployment's ReplicaSets count as desiring no pods, because the Deployment reports their problems. */
   static Replicas of(ReplicaSet set) {
     var spec = set.spec();
     var status = set.status();

@@ -21,8 +21,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Pods without a node. It adds the pod's numbers and selectors to the scheduler's last message; running the filters
- * again, as a pod's explanation does, is too costly for every pod of a namespace.
+ * Diagnoses pods without a node, by adding the pod's requests and selectors to the scheduler's last message. Running
+ * the filters again, as a pod's explanation does, is too costly for every pod of a namespace.
  */
 final class Unscheduled {
   /** In a larger cluster, the nodes are not read for each pod. */
@@ -34,7 +34,7 @@ final class Unscheduled {
   private final PodInfo pod;
   private final List<NodeFacts> nodes;
 
-  /** One of the scheduler's reasons, in a user's words. {@code nodes} are those whose state causes it. */
+  /** One of the scheduler's reasons, in a user's words. {@code nodes} are the nodes whose state causes it. */
   private record Obstacle(String text, String remedy, Duration grace, List<Ref> nodes) {}
 
   private Unscheduled(ExaminedPod examined) {
@@ -72,7 +72,7 @@ final class Unscheduled {
     var relevant = NEXT_REASON.splitAsStream(reasons).filter(each -> !each.contains("satisfy plugin(s)")).toList();
     var all = relevant.isEmpty() ? List.of(reasons) : relevant;
     var obstacles = all.stream().map(reason -> describe(reason, all.size() > 1)).toList();
-    // The obstacle that may pass by itself is on the nodes that come closest to fitting.
+    // The obstacle with the longest grace period may clear by itself, so its nodes come closest to fitting.
     var closest = obstacles.stream().max(Comparator.comparing(Obstacle::grace)).orElseThrow();
     var grace = pod.placement().nominatedNode().isEmpty() ? closest.grace() : Grace.UNEXPLAINED;
     var text = obstacles.stream().map(Obstacle::text).collect(Collectors.joining("; "));
