@@ -12,7 +12,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Warns of a server's certificates that expire soon and do not renew themselves.
  *
- * @param server its name, which is also that of its Node if it has one
+ * @param server the name of the server, and of its Node if it has one
  */
 public record ExpiryWarnings(
     String server, ServerCertificates certificates, EventRecorder events, InstantSource clock) {
@@ -22,7 +22,7 @@ public record ExpiryWarnings(
   /** Events are deleted after an hour. */
   private static final Duration PERIOD = Duration.ofMinutes(50);
 
-  /** Checks now and then regularly, until the result is closed. */
+  /** Starts the worker "expiry-warnings", which checks at once and then periodically, until the result is closed. */
   public AutoCloseable start(Workers workers) {
     return workers.named("expiry-warnings").repeat(PERIOD, this::check)::cancel;
   }

@@ -15,7 +15,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Map;
 
-/** Sets entries of a map in an API object, unless it has them, has been deleted, or is immutable. */
+/** Patches annotations or data of an API object. Skips objects that are up to date, deleted or immutable. */
 final class Fields {
   private Fields() {}
 

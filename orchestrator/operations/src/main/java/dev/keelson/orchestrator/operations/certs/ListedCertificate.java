@@ -14,13 +14,13 @@ import java.util.Optional;
  * @param error why the file cannot be read; otherwise empty
  */
 public record ListedCertificate(String name, Path file, Optional<Instant> expires, String remedy, String error) {
-  /** Reads the certificate. */
+  /** Parses the certificate in a file. */
   @FunctionalInterface
   public interface Reader {
     X509Certificate read(Path file) throws IOException;
   }
 
-  /** A damaged file does not hide the others. */
+  /** Reads a file. A failure is kept in {@code error}, so that one damaged file does not hide the others. */
   public static ListedCertificate read(String name, Path file, String remedy, Reader reader) {
     try {
       return new ListedCertificate(name, file, Optional.of(reader.read(file).getNotAfter().toInstant()), remedy, "");

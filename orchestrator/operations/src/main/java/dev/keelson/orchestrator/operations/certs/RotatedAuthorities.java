@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 /**
  * The CAs, and the objects that publish them.
  *
- * @param url of this server, for {@code cluster-info}
+ * @param url the URL of this server, for {@code cluster-info}
  */
 record RotatedAuthorities(ApiClient client, Supplier<ClusterKeys> keys, String url, InstantSource clock)
     implements RotatedKey {
@@ -76,7 +76,7 @@ record RotatedAuthorities(ApiClient client, Supplier<ClusterKeys> keys, String u
     return List.of();
   }
 
-  /** Other servers may have added CAs of the operator's, which stay. */
+  /** Updates the CAs that aggregated API servers trust. Keeps the operator's CAs that other servers have added. */
   private void tellAggregatedServers(ConfigMap map, ClusterKeys now, KeyRotation.Stage stage) throws IOException {
     var kept = Certificates.parse(map.data().getOrZero(PROXIES), AUTHENTICATION.name()).stream()
         .filter(each -> stage != KeyRotation.Stage.NONE

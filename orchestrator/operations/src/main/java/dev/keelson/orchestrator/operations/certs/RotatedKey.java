@@ -17,7 +17,7 @@ interface RotatedKey {
 
   NodeRotation nodes();
 
-  /** What nodes should report, given this server's keys. */
+  /** Returns the key ID that up-to-date nodes report. */
   String id();
 
   /**

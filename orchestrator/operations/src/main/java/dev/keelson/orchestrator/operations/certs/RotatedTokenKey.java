@@ -39,7 +39,7 @@ record RotatedTokenKey(ApiClient client, Supplier<ClusterKeys> keys, KeyRotation
     return keys.get().tokens().verifying().getFirst();
   }
 
-  /** A Secret has one valid token at a time, so it is replaced only when its copies stop working anyway. */
+  /** Replaces old tokens only once the old key is retired, because replacing a token invalidates its copies. */
   @Override
   public List<String> publish(KeyRotation.Stage stage) {
     var old = tokenSecrets(client).stream().filter(this::hasOldToken).toList();

@@ -17,15 +17,15 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Takes the rotation of one key as far as it can go now. It never waits and keeps no state, so any server can continue.
- * Servers and nodes that are down do not hold up a rotation, but they do hold up the retirement of the old key.
+ * Advances the rotation of one key as far as is possible now. It never waits and keeps no state, so any server can
+ * continue. Servers and nodes that are down do not block a rotation, but they block the retirement of the old key.
  */
 record Rotation(RotatedKey key, KeyHandover handover, Path certDir, ApiClient client) {
   /**
    * The nodes that do not use the present keys.
    *
-   * @param expected those that should soon
-   * @param absent those that are not Ready, or whose kubeconfig is the operator's
+   * @param expected the nodes that should switch soon
+   * @param absent the nodes that are not Ready, or that use a kubeconfig from the operator
    */
   private record Laggards(List<String> expected, List<String> absent) {}
 
@@ -38,9 +38,9 @@ record Rotation(RotatedKey key, KeyHandover handover, Path certDir, ApiClient cl
     change(Stage.NONE, key.files()::trust);
   }
 
-  /** Makes the new key the one that signs, and has everything signed with it. */
+  /** Switches signing to the new key, and requests new certificates or tokens everywhere. */
   RotationProgress advance() throws IOException {
-    // The stage first: servers have reached it if none is behind afterwards.
+    // Read the stage first: if no server is behind afterwards, all have reached it.
     if (stage() == Stage.TRUSTING) {
       var waiting = runningServers();
       if (waiting.isPresent()) {

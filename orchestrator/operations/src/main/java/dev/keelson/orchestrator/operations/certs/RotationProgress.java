@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * How far a step of a rotation is.
+ * The progress of one step of a rotation.
  *
  * @param waitingFor such as "nodes a, b"; empty when the step is done
  * @param notes sentences for the operator
@@ -16,7 +16,7 @@ public record RotationProgress(String waitingFor, List<String> notes) {
     notes = List.copyOf(notes);
   }
 
-  /** Empty if there is nobody to wait for. */
+  /** Returns a progress that waits for these servers or nodes; empty if there are none. */
   static Optional<RotationProgress> waiting(String kind, List<String> names) {
     return names.isEmpty() ? Optional.empty() : Optional.of(new RotationProgress(named(kind, names), List.of()));
   }

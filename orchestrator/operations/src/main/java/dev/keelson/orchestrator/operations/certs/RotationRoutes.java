@@ -21,26 +21,26 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * The routes of {@code keelson certs}, and the one from which nodes get the CAs. Any thread.
+ * Serves the endpoints of {@code keelson certs}, and the one from which nodes get the CAs. Thread-safe.
  *
  * @param olderMember raises the store's data format, or else says which member prevents that
- * @param otherReports those of the other members that respond, by name
+ * @param otherReports the status reports of the other members that respond, by member name
  */
 public record RotationRoutes(ServerCertificates certificates, KeyHandover handover,
     Supplier<Optional<String>> olderMember, Supplier<Map<String, ObjectNode>> otherReports) {
-  /** Followed by the subcommand. POST takes a {@link Request}, and returns a {@link RotationProgress}. */
+  /** The prefix before the subcommand. POST takes a {@link Request}, and returns a {@link RotationProgress}. */
   public static final String PATH = "/keelson/v1/certs/";
 
   public static final String AUTHORITIES = "rotate-ca";
   public static final String TOKEN_KEY = "rotate-service-account-key";
 
-  /** In a member's report: by subcommand, a flag of that server that rules the rotation out. */
+  /** The field of a member's report that maps each subcommand to a flag that prevents its rotation. */
   private static final String OWN_FILES = "ownKeyFiles";
 
   /** A client sends {@code BEGIN} until it has a response, and then {@code CONTINUE} until the step is done. */
   public enum Step { BEGIN, CONTINUE, FINISH, FORCE_FINISH }
 
-  /** What a client asks for. */
+  /** The body of a POST. */
   public record Request(Step step) {}
 
   /** Adds the routes to the server at {@code url}, and its flags to its report; {@code client} may do everything. */
@@ -72,13 +72,13 @@ public record RotationRoutes(ServerCertificates certificates, KeyHandover handov
     return key.operatorFlags().stream().filter(flag -> certificates.flags().apply(flag).isPresent()).findFirst();
   }
 
-  /** A flag of this server with which a rotation must not begin. */
+  /** Returns a flag of this server that prevents a rotation from beginning. */
   private Optional<String> obstacle(RotatedKey key) throws IOException {
     var flag = operatorFlag(key);
     return flag.isEmpty() && key.command().equals(AUTHORITIES) ? certificates.flagOfRotatedAuthority() : flag;
   }
 
-  /** Such a server would keep its key while the others change theirs. One that is down holds up no rotation. */
+  /** Refuses if another running server uses the operator's key files, because it would not rotate with the rest. */
   private void checkOtherServers(RotatedKey key) {
     otherReports.get().forEach((name, report) -> {
       var flag = report.path(OWN_FILES).path(key.command()).asText("");

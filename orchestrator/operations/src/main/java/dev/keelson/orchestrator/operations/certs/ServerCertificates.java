@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * The certificates of a server. They are read from its files each time, so it need not be running.
+ * Lists the certificates of a server. It reads the files each time, so the server need not be running.
  *
  * @param flags the file that a flag names, by the flag's name without dashes
  */
@@ -24,7 +24,7 @@ public record ServerCertificates(Path certDir, Function<String, Optional<Path>> 
       "kubelet-certificate-authority", "cluster-signing-cert-file", "root-ca-file", "cert-file", "trusted-ca-file",
       "peer-cert-file", "peer-trusted-ca-file");
 
-  /** Those that exist. */
+  /** Lists the certificates whose files exist. */
   public List<ListedCertificate> list() {
     var listed = new ArrayList<ListedCertificate>();
     addAuthority(listed, "ca", "apiserver", "tls-cert-file");
@@ -61,7 +61,7 @@ public record ServerCertificates(Path certDir, Function<String, Optional<Path>> 
     return Optional.empty();
   }
 
-  /** Empty also if the flag names a file that the server generates. */
+  /** Returns the file that a flag names; empty if the flag is unset or names a generated file. */
   private Optional<Path> named(String flag) {
     return flags.apply(flag).filter(file -> List.of("ca.crt", "etcd/ca.crt", "etcd/peer.crt").stream()
         .noneMatch(own -> certDir.resolve(own).toAbsolutePath().equals(file.toAbsolutePath())));

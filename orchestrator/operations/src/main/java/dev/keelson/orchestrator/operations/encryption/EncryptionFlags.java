@@ -35,7 +35,7 @@ public final class EncryptionFlags {
     }
   }
 
-  /** The operator's file, or else the cluster's. */
+  /** Reads the operator's configuration file, or else the one that the cluster manages. */
   EncryptionConfig read(Path certDir) throws IOException {
     var managed = certDir.resolve(SharedKeyFiles.ENCRYPTION);
     if (file != null) {

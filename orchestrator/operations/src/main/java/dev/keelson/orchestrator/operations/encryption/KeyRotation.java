@@ -24,9 +24,9 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Replaces the key that encrypts a cluster's Secrets, in short steps that a client requests one after the other. What
- * is safe to do next follows from the key file and the store, never from what the client says. So a step can be
- * repeated, at any server, and two clients can run at once. Any thread.
+ * Replaces the key that encrypts a cluster's Secrets, in short steps that a client requests one after the other. The
+ * key file and the store decide which step is safe, never the client. A step can therefore be repeated on any server,
+ * and two clients can run at once. Thread-safe.
  */
 public final class KeyRotation {
   private static final String SECRETS = "/registry/secrets/";
@@ -38,21 +38,21 @@ public final class KeyRotation {
   private final ObjectStore decrypted;
   private final Supplier<Optional<String>> olderMember;
 
-  /** In order. Before it leaves one, every server has confirmed the keys. */
+  /** The stages in order. A stage ends only after every server has confirmed the keys. */
   public enum Stage {
     START,
-    /** Servers learn to read with the new key. */
+    /** Servers can decrypt with the new key. */
     ADD,
-    /** Servers begin to write with it. */
+    /** Servers encrypt with the new key. */
     SWITCH,
     REWRITE,
-    /** Servers forget the old key. */
+    /** Servers drop the old key. */
     REMOVE,
     DONE
   }
 
   /**
-   * Where a client is.
+   * A client's position in the rotation.
    *
    * @param key the name of the new key
    * @param next the store's key at which the rewriting continues; empty after the last one
@@ -80,7 +80,7 @@ public final class KeyRotation {
     return EncryptionKeys.parse(text(SharedKeyFiles.read(certDir))).filter(EncryptionKeys::isRotating).isPresent();
   }
 
-  /** How many Secrets each key encrypts. */
+  /** Counts the Secrets by the key that encrypts them. */
   Map<Prefix, Long> census() {
     var counts = new HashMap<Prefix, Long>();
     StoreScan.forEach(raw, SECRETS, stored -> counts.merge(Prefix.of(stored.value()), 1L, Long::sum));
@@ -93,7 +93,7 @@ public final class KeyRotation {
     if (last.stage() == Stage.START || keys.equals(EncryptionKeys.NONE)) {
       return begin(keys);
     }
-    // After the keys were read: servers that have confirmed the last change have these keys, or later ones.
+    // Ask after reading the keys: servers that have confirmed the last change then have these keys, or later ones.
     var behind = handover.behind().stream().map(KeyHandover.Server::name).sorted().toList();
     var name = keys.newest().name();
     if (!behind.isEmpty()) {
@@ -121,7 +121,7 @@ public final class KeyRotation {
       throw Refusals.badRequest("Secrets cannot be encrypted yet: " + sentence);
     });
     var next = keys.isRotating() ? keys : keys.withNewKey(new SecureRandom());
-    // Also without a change: a store that was restored may not know the keys that the files have.
+    // Publish even unchanged keys: a restored store may not know the keys that the files have.
     publish(keys, next);
     return Progress.at(Stage.ADD, next.newest().name());
   }
@@ -155,13 +155,13 @@ public final class KeyRotation {
     return Progress.at(Stage.REMOVE, name);
   }
 
-  /** Does nothing if another client has changed the keys meanwhile; the next step starts from those. */
+  /** Does nothing if another client has changed the keys meanwhile; the next step starts from the new keys. */
   private void publish(EncryptionKeys expected, EncryptionKeys next) throws IOException {
     handover.publish(
         files -> keys(files).equals(expected) ? Map.of(SharedKeyFiles.ENCRYPTION, checked(next)) : Map.of());
   }
 
-  /** The text replaces the file on every server, so a key that this server's file has lost would be lost for good. */
+  /** Refuses a key file that lacks a key in use: it replaces the file on every server, so the key would be lost. */
   private String checked(EncryptionKeys next) throws IOException {
     var file = certDir.resolve(SharedKeyFiles.ENCRYPTION);
     if (!encryption.isReadableWith(EncryptionConfig.parse(new TextFile(file.toString(), next.text())))) {

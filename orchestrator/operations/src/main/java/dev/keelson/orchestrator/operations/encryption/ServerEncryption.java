@@ -22,7 +22,10 @@ import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The encryption of {@code keelson server}: with the operator's file, or with the keys that the cluster manages. */
+/**
+ * Sets up encryption at rest for {@code keelson server}, with the operator's file or with keys that the cluster
+ * manages. The starting thread opens it; afterwards request threads and the key handover call it. Thread-safe.
+ */
 public final class ServerEncryption implements AutoCloseable {
   /** GET counts the Secrets by the key that encrypts them. */
   public static final String STATUS = "/keelson/v1/encryption";
@@ -52,7 +55,7 @@ public final class ServerEncryption implements AutoCloseable {
    * Reads the configuration; call it after the server has caught up with the cluster's keys.
    *
    * @param keysAreLost whether to go on although a key is missing, so that the objects can be deleted
-   * @throws Refusal if it has to be called again
+   * @throws Refusal if the failure is temporary, and the call should be retried
    */
   public void open(boolean keysAreLost) throws IOException {
     var config = flags.read(certDir);

@@ -15,7 +15,7 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The encryption of {@code keelson apiserver}, which knows nothing about other servers. */
+/** Sets up encryption at rest for {@code keelson apiserver}, which knows nothing about other servers. */
 public final class StandaloneEncryption {
   private static final Logger LOG = LoggerFactory.getLogger(StandaloneEncryption.class);
   private static final Duration PAUSE = Duration.ofSeconds(1);
@@ -26,7 +26,7 @@ public final class StandaloneEncryption {
    * Returns the store for the API server. With a configuration, it waits until the store responds. Without one, the
    * server starts while the store is down, and requests for encrypted objects fail with the cause.
    *
-   * @throws UserError if it has objects whose key is missing
+   * @throws UserError if the store has objects whose key is missing
    */
   public static ObjectStore open(EncryptionFlags flags, Path certDir, ObjectStore raw, InstantSource clock,
       Closer closing) throws IOException, InterruptedException {

@@ -1,8 +1,8 @@
 /**
  * Encryption at rest in the programs: its flags, the checks at the start, and the rotation of a cluster's key.
  *
- * <p>Enter at {@link dev.keelson.orchestrator.operations.encryption.ServerEncryption}. The state of a rotation is the
- * cluster's key file, so any server can continue it.
+ * <p>Start at {@link dev.keelson.orchestrator.operations.encryption.ServerEncryption}. The steps of a rotation run on
+ * request threads. Its state is the cluster's key file, so any server can continue it.
  *
  * <p>Must not know: ciphers, the content of objects.
  */

@@ -27,7 +27,10 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** One server's copies, each named after its checksum. One thread runs {@link #pass}; any thread may call the rest. */
+/**
+ * Keeps one server's copies of the shared files, each named after its checksum. The worker of the
+ * {@link CatalogFollower} runs {@link #pass}; the other methods are thread-safe.
+ */
 final class FileDirectory {
   /** How long a file is kept after the last request for it, if it does not appear in the catalog. */
   private static final Duration GRACE = Duration.ofHours(1);
@@ -44,9 +47,9 @@ final class FileDirectory {
   private final PartialFile.Source peers;
   private final Runnable wake;
   private final InstantSource clock;
-  /** By checksum. Entries are added under the lock that deletions take. */
+  /** The time until which each checksum's file is kept. Entries are added under the lock that deletions take. */
   private final Map<String, Instant> heldUntil = new ConcurrentHashMap<>();
-  /** Each completes with the cause of the failure, or with an empty text. */
+  /** The requested fetches. Each completes with the cause of its failure, or with an empty string. */
   private final Map<SharedFile, CompletableFuture<String>> requested = new ConcurrentHashMap<>();
   private final Set<SharedFile> suspects = ConcurrentHashMap.newKeySet();
   private final Map<SharedFile, Instant> verified = new ConcurrentHashMap<>();
@@ -94,7 +97,7 @@ final class FileDirectory {
     return true;
   }
 
-  /** Has the next pass complete the file, from an upload or from other servers. */
+  /** Asks the next pass to complete the file, from an upload or from other servers. */
   ServerCopy request(SharedFile file, boolean retry) {
     hold(file.sha256());
     var result = requested.compute(file, (_, known) -> known == null || retry ? new CompletableFuture<>() : known);
@@ -110,7 +113,7 @@ final class FileDirectory {
 
   private synchronized void hold(String sha256) {
     if (heldUntil.put(sha256, clock.instant().plus(GRACE)) == null) {
-      wake.run(); // which schedules the expiry
+      wake.run(); // the pass schedules the expiry
     }
   }
 
@@ -174,7 +177,7 @@ final class FileDirectory {
     verified.keySet().removeIf(file -> !has(file));
   }
 
-  /** The checksums of copies and drafts. */
+  /** Maps each complete or partial file in the directory to its checksum. */
   private Map<Path, String> present() {
     return Stream.ofNullable(directory.toFile().list()).flatMap(Arrays::stream).map(NAME::matcher)
         .filter(match -> match.matches())

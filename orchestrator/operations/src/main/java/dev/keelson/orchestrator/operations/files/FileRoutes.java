@@ -19,9 +19,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** Answers the requests of {@link FileClient}. */
+/** Serves the requests of {@link FileClient}, on request threads. */
 public final class FileRoutes {
-  /** In a server's data directory. */
+  /** The subdirectory of a server's data directory that holds the copies. */
   public static final String DIRECTORY = "shared-files";
 
   private final FileDirectory own;

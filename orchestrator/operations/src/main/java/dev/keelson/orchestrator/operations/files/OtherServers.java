@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** The copies on the other servers. Any thread. */
+/** Reads and requests copies on the other servers. Thread-safe. */
 final class OtherServers implements PartialFile.Source {
   private final Supplier<Map<String, Connector>> byName;
   private volatile Optional<PartialFile.Source> lastUsed = Optional.empty();

@@ -21,7 +21,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Connects to the API of the other servers on demand, with the administrator's kubeconfig. Any thread. */
+/** Connects to the API of the other servers on demand, with the administrator's kubeconfig. Thread-safe. */
 final class ServerConnections implements AutoCloseable {
   private static final Duration REPORT_MAX = Duration.ofSeconds(3);
 

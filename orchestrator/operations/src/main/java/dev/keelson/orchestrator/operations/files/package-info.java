@@ -1,8 +1,8 @@
 /**
  * Keeps a server's copies of the shared files, and serves them to nodes and other servers.
  *
- * <p>Enter at {@link dev.keelson.orchestrator.operations.files.FileRoutes}. Requests read and write pieces; one
- * background thread fetches, verifies and deletes files.
+ * <p>Start at {@link dev.keelson.orchestrator.operations.files.FileRoutes}. Request threads read and write pieces; one
+ * worker fetches, verifies and deletes files.
  *
  * <p>Must not know: the content of a file, and what it is used for.
  */

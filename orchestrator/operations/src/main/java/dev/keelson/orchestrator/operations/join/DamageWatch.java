@@ -14,8 +14,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Prepares the repair of a running member: keeps the peers' URLs outside the store, and notices damage that only fails
- * reads. Such a member still votes, so it exits only if the cluster would replace it.
+ * Prepares a running member for a repair: saves the peers' URLs outside the store, and detects damage that only makes
+ * reads fail. Such a member still votes, so it exits only if the cluster would allow its replacement.
  *
  * <p>After the first check, the worker "damage-watch" writes all fields. Reports read {@code obstacle} on any thread.
  */

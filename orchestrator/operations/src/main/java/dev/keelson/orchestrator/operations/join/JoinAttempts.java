@@ -20,7 +20,7 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Asks a cluster to add this server, until it does, refuses, or has kept it waiting for too long. One thread. */
+/** Asks a cluster to add this server, until it accepts, refuses or times out. Only the starting thread uses it. */
 final class JoinAttempts {
   private static final Logger LOG = LoggerFactory.getLogger(JoinAttempts.class);
 

@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Adds the member's flags that a joining or joined server need not be given: its name and its peer URLs.
+ * Supplies defaults for the member's name and peer URLs, for a server that joins or has joined.
  *
  * @param arguments the member's flags on the command line
  */
@@ -27,7 +27,7 @@ public record JoinDefaults(List<String> arguments, Map<String, String> environme
    *
    * @param plain the settings without these defaults
    * @param joins whether {@code --join} is set
-   * @param address at which other servers reach this one
+   * @param address the address at which other servers reach this one
    */
   public List<String> complete(Settings plain, boolean joins, String hostName, String address) throws IOException {
     var dataDirectory = plain.member().dataDirectory();

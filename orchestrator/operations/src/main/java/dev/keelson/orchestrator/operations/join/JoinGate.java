@@ -12,7 +12,7 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
 
-/** The cluster's side of a {@link JoinSession}: lets through only who proves the server token's key. Any thread. */
+/** The cluster's side of a {@link JoinSession}. Admits only callers with the server token's key. Thread-safe. */
 final class JoinGate {
   private static final String BOOTSTRAP_USER = "system:bootstrap:";
 
@@ -43,7 +43,7 @@ final class JoinGate {
     return challenge;
   }
 
-  /** Opens a request, passes it to {@code handler}, and returns the sealed response. */
+  /** Decrypts a request, passes it to {@code handler}, and returns the encrypted response. */
   String answer(String user, JsonNode request, UnaryOperator<byte[]> handler) {
     var session = new JoinSession(tokenOf(user), request.path("challenge").asText(), request.path("nonce").asText());
     if (session.nonce().isEmpty() || session.nonce().length() > NONCE_LENGTH_MAX) {

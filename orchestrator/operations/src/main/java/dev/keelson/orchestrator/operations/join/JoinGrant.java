@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What a server receives when it has been added as a learner.
+ * The response to a server that has been added as a learner.
  *
- * @param members including the new one
+ * @param members all members, including the new one
  * @param keyFiles the cluster's private keys and CAs, by path in the certificate directory
  * @param tlsNames the {@code --tls-san} of the server that added it
  */

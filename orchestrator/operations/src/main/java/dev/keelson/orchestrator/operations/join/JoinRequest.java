@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What a server says about itself when it asks to join.
+ * A server's request to join the cluster.
  *
  * @param needsPeerKeys whether it signs its peer certificate with the cluster's CA for peers
  * @param authorities fingerprints of the CA that is in its certificate directory already

@@ -32,7 +32,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 
-/** The routes by which servers join and administrators obtain the server token. Any thread. */
+/** Serves the endpoints through which servers join and administrators obtain the server token. Thread-safe. */
 public final class JoinRoutes {
   private final Host host;
   private final ObjectStore store;
@@ -45,9 +45,9 @@ public final class JoinRoutes {
   /**
    * The server that has these routes.
    *
-   * @param url at which other machines reach its API
+   * @param url the URL at which other machines reach its API
    * @param tlsNames its {@code --tls-san}
-   * @param keyCheck where its keys are
+   * @param keyCheck the location and the flags of its keys
    */
   public record Host(String url, KeyCheck keyCheck, ClusterKeys keys, SharedSettings settings, List<String> tlsNames,
       int learnersMax) {

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a server keeps of its join, so that it restarts without {@code --join}.
+ * The stored result of a join, with which the server restarts without {@code --join}.
  *
  * @param tlsNames the default of {@code --tls-san}
  * @param promoted whether it has seen itself become a voting member

@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Adds joining servers as learners, one at a time, by an {@link AdmissionPlan}. Any thread. */
+/** Adds joining servers as learners, one at a time, following an {@link AdmissionPlan}. Thread-safe. */
 final class LearnerAdmission {
   private static final Logger LOG = LoggerFactory.getLogger(LearnerAdmission.class);
 
@@ -34,7 +34,7 @@ final class LearnerAdmission {
   /** When this server first saw each learner down. Waiting servers repeat their requests, so no timer is needed. */
   private final Map<Long, Instant> downSince = new HashMap<>();
 
-  /** Learners that were removed since a request last found none. */
+  /** The number of abandoned learners removed since the cluster last had no learner. */
   private int removals;
 
   LearnerAdmission(StoreMembers members, int learnersMax, InstantSource clock) {

@@ -23,17 +23,17 @@ import java.util.function.BiConsumer;
 import java.util.regex.Pattern;
 
 /**
- * The cluster's side of a repair: replaces a damaged member with a learner, by a {@link RepairPlan}. Requests come
- * through the peer port, so they need a member's certificate and no token. They can be repeated at any server. Any
- * thread.
+ * The cluster's side of a repair: replaces a damaged member with a learner, following a {@link RepairPlan}. Requests
+ * come through the peer port, so they need a member's certificate and no token. A request can be repeated on any
+ * server. Thread-safe.
  */
 final class RepairAdmission {
   static final String PATH = "/keelson/repair/";
-  /** Changes nothing. */
+  /** The verb that only asks whether a repair would be allowed. */
   static final String CHECK = "check";
   static final String REPLACE = "replace";
 
-  /** With the ids of the cluster and of the member. */
+  /** A request has the form VERB/CLUSTER-ID/MEMBER-ID. */
   private static final Pattern REQUEST =
       Pattern.compile("(" + CHECK + "|" + REPLACE + ")/(\\p{XDigit}{1,16})/(\\p{XDigit}{1,16})");
   private static final Duration REPORT_MAX = Duration.ofSeconds(3);

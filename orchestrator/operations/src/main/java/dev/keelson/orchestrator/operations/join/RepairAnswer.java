@@ -8,7 +8,7 @@ import java.util.List;
  *
  * @param reason empty if the repair is safe
  * @param successor the id of the learner that has replaced the damaged member, or 0
- * @param members including that learner
+ * @param members all members, including that learner
  */
 record RepairAnswer(Verdict verdict, String reason, long successor, List<LocalMember> members) {
   static final RepairAnswer SAFE = new RepairAnswer(Verdict.SAFE, "", 0, List.of());

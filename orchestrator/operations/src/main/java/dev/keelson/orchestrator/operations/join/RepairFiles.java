@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a repair needs to know when the store is unreadable. A damaged file counts as absent, which at worst leaves the
- * repair to the operator.
+ * Reads and writes the files with what a repair needs to know when the store is unreadable. Thread-safe. A damaged file
+ * counts as absent, which at worst leaves the repair to the operator.
  *
  * @param directory {@code DATA-DIR/member}
  */
@@ -44,14 +44,14 @@ record RepairFiles(Path directory) {
     }
   }
 
-  /** What an earlier run has found. A start does not read the whole store, so it may not find that again. */
+  /** Returns the damage that an earlier run found. Startup does not read the whole store, so it may miss it. */
   Optional<String> damage() throws IOException {
     return read(DAMAGE, Damage.class).map(Damage::cause);
   }
 
   synchronized void setDamage(String cause) throws IOException {
     if (damage().isEmpty()) {
-      // Without the remedy, which is for a repair by hand.
+      // Drop the message's remedy, which is for a manual repair.
       Records.write(directory.resolve(DAMAGE),
           new Damage(cause.split("; |: restore |\\. Remove ", 2)[0].replace('\n', ' ')));
     }
@@ -63,7 +63,7 @@ record RepairFiles(Path directory) {
     }
   }
 
-  /** The latest. */
+  /** Returns the latest replacement of this member. */
   Optional<Replacement> replacement() throws IOException {
     return read(REPLACEMENT, Replacement.class);
   }

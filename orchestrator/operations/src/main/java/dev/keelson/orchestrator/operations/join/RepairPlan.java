@@ -13,7 +13,7 @@ import java.util.stream.Stream;
  * Decides whether a damaged member may be replaced by a new one.
  *
  * @param healthy ids of the members that respond, follow a leader and have found no damage
- * @param repairs those that the cluster has allowed before
+ * @param repairs the repairs that the cluster has allowed before
  */
 record RepairPlan(List<LocalMember> members, Set<Long> healthy, List<Repair> repairs, int learnersMax, Instant now) {
   private static final Duration WINDOW = Duration.ofHours(24);
@@ -21,7 +21,7 @@ record RepairPlan(List<LocalMember> members, Set<Long> healthy, List<Repair> rep
   /** A server that dies during its repair must not block the others for ever. */
   private static final Duration TURN_MAX = Duration.ofHours(1);
 
-  /** Is stored before the member is removed, and so tells that removal from an operator's. */
+  /** An allowed repair. It is stored before the member is removed, which distinguishes it from a manual removal. */
   record Repair(long member, String name, List<String> peerUrls, long unixMillis) {}
 
   RepairAnswer decide(long id) {
@@ -58,7 +58,7 @@ record RepairPlan(List<LocalMember> members, Set<Long> healthy, List<Repair> rep
     };
   }
 
-  /** A new repair of a member, or the one that has removed it. */
+  /** Returns a new repair for a current member, or the recorded repair that removed a former one. */
   Optional<Repair> repairOf(long id) {
     return members.stream().filter(member -> member.id() == id).findFirst()
         .map(member -> new Repair(id, member.name(), member.peerUrls(), now.toEpochMilli()))

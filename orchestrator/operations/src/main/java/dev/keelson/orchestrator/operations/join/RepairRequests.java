@@ -27,7 +27,7 @@ record RepairRequests(Settings settings, boolean enabled, DamagedMember damaged,
   private static final long SPARE_BYTES_MIN = 256L << 20;
   private static final Duration ANSWER_MAX = Duration.ofSeconds(30);
 
-  /** Sends {@link RepairAdmission#CHECK} or {@link RepairAdmission#REPLACE} to one after the other. */
+  /** Sends {@link RepairAdmission#CHECK} or {@link RepairAdmission#REPLACE} to each peer until one decides. */
   RepairAnswer send(String verb) throws IOException, DirectoryException {
     return send(verb, damaged.identity(), damaged.initialPeers());
   }

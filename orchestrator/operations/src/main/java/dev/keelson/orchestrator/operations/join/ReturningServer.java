@@ -16,7 +16,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The request of a server that has been a member before: whether it still is one, and to change its peer URLs.
+ * The request with which a former member asks whether it is still a member, and updates its peer URLs.
  *
  * @param member its id, in hexadecimal
  * @param peerUrls empty to change nothing
@@ -28,7 +28,7 @@ public record ReturningServer(String member, List<String> peerUrls) {
     peerUrls = List.copyOf(peerUrls);
   }
 
-  /** Returns whether the cluster has the member. Throws its refusal, or that it is unreachable. */
+  /** Returns whether the cluster has the member. Throws if the cluster refuses or is unreachable. */
   public boolean send(DiscoveredCluster cluster) {
     try (var transport = cluster.connect()) {
       var response = new ServerJoinClient(cluster, new SecureRandom())
@@ -38,7 +38,7 @@ public record ReturningServer(String member, List<String> peerUrls) {
     }
   }
 
-  /** The cluster's side; empty if the request is of another kind. */
+  /** Handles the request on the cluster's side; empty if the request is of another kind. */
   static Optional<byte[]> answer(byte[] request, StoreMembers members) {
     return Records.decode(request, ReturningServer.class).map(server -> Records.encode(server.update(members)));
   }

@@ -24,8 +24,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * This server's own join. The member's identity is written last: a server that is killed before that joins again, and
- * the cluster replaces its learner; one that is killed later restarts like any member.
+ * Joins this server to a cluster, on the starting thread. The member's identity is written last: a server that is
+ * killed before that joins again, and the cluster replaces its learner; one that is killed later restarts like any
+ * member.
  *
  * @param ticket the value of {@code --join}
  */
@@ -116,7 +117,7 @@ public record ServerJoin(Optional<JoinTicket> ticket, Settings settings, Path ce
   /**
    * Deletes the data of a stopped learner that the cluster has removed, so that it can join again.
    *
-   * @return false, and deletes nothing, unless that is an unfinished join that can be repeated
+   * @return false, and deletes nothing, unless the join is unfinished and can be repeated
    */
   public boolean startOver() throws IOException, DirectoryException {
     if (ticket.isEmpty() || !awaitsPromotion() || !settings.member().logDirectory().isEmpty()) {

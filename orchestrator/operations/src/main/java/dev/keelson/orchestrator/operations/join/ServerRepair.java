@@ -26,14 +26,14 @@ import org.slf4j.LoggerFactory;
 /**
  * Replaces this server's member with a new one if its store or log is damaged. The data stays in place until the
  * cluster has added the new member and that is recorded on disk. A server that is killed before then asks again; one
- * that is killed later finishes from the record. From there on it is a {@link ServerJoin}.
+ * that is killed later finishes from the record. The rest proceeds like a {@link ServerJoin}.
  *
  * <p>The starting thread runs it, except for {@link #noteFailure}.
  */
 public final class ServerRepair {
   private static final Logger LOG = LoggerFactory.getLogger(ServerRepair.class);
 
-  /** Then the server exits with the reason, and its next start tries the data again. */
+  /** How long to wait for permission. Afterwards the server exits, and its next start tries the data again. */
   private static final Duration PATIENCE = Duration.ofMinutes(1);
   /** Enough for an election. A member that may still start does not wait longer: the majority may need its vote. */
   private static final Duration PATIENCE_BEFORE_START = Duration.ofSeconds(10);
@@ -55,7 +55,7 @@ public final class ServerRepair {
     RunningMember run() throws IOException, DirectoryException;
   }
 
-  /** Unless it is {@code enabled}, it only finishes a repair that the cluster has already granted. */
+  /** If not {@code enabled}, the instance only finishes a repair that the cluster has already granted. */
   public ServerRepair(Settings settings, boolean enabled, InstantSource clock) {
     this.settings = settings;
     this.dataDirectory = settings.member().dataDirectory();
@@ -94,7 +94,7 @@ public final class ServerRepair {
     }
   }
 
-  /** Reading a damaged file fails, but wrong keys would be served until the next check has found them again. */
+  /** Refuses to start if the store has wrong keys: unlike unreadable files, they would be served to clients. */
   private void refuseWrongKeys(RepairAnswer refusal) throws IOException {
     var damage = files.damage().orElseThrow();
     if (DamagedMember.hasWrongKeys(damage) && requests.enabled() && !settings.cluster().forced()) {
@@ -103,7 +103,7 @@ public final class ServerRepair {
     }
   }
 
-  /** Remembers a failure of the member if it is damage. Any thread. */
+  /** Remembers a failure of the member if it is damage. Thread-safe. */
   public void noteFailure(Throwable failure) {
     lastFailure = Optional.of(failure);
     try {
@@ -197,7 +197,7 @@ public final class ServerRepair {
   }
 
   /**
-   * For a voting member: lets other servers be repaired through this one, and announces its own repair.
+   * Serves other servers' repair requests, and records an event for its own repair. Call it on a voting member.
    *
    * @param events takes the reason and the message of a warning
    */

@@ -13,13 +13,14 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
 /**
- * The cluster's one server token. It is in the store, so that it works at every server and can be replaced in one step.
- * There it is encrypted with the CA's private key: a snapshot of the store must not be enough to obtain that key.
+ * Manages the cluster's single server token. The token is in the store, so that it works at every server and can be
+ * replaced in one step. There it is encrypted with the CA's private key: a snapshot of the store must not be enough to
+ * obtain that key.
  *
- * <p>Any thread may call it. The lock keeps the file and the store in step; {@link #read} does not wait for it.
+ * <p>Thread-safe. The lock keeps the file and the store in step; {@link #read} does not wait for it.
  */
 final class ServerTokens {
-  /** A server with an older token in its file would bring that token back. */
+  /** Retired IDs are remembered, because a server with an old token in its file would otherwise restore it. */
   private static final int RETIRED_MAX = 1_000;
 
   static final String PURPOSE = "keelson server token v1";

@@ -33,10 +33,10 @@ public final class TokenRegistration {
   private final boolean hasNewKeys;
 
   /**
-   * For one server.
+   * Creates the registration for one server.
    *
-   * @param serverTokens empty if it does not have the CA's key
-   * @param hasNewKeys whether its keys have replaced the cluster's
+   * @param serverTokens empty if the server does not have the CA's key
+   * @param hasNewKeys whether the server's keys have replaced the cluster's
    */
   TokenRegistration(
       Path certDir, Optional<ServerTokens> serverTokens, Supplier<JoinTokens> objects, boolean hasNewKeys) {
@@ -58,7 +58,7 @@ public final class TokenRegistration {
     }
   }
 
-  /** In the background, because a webhook that is down or a full store must not prevent a start. */
+  /** Registers in the background, because a webhook that is down or a full store must not prevent startup. */
   AutoCloseable start() {
     return Workers.SYSTEM.named("token-registration").backoff(BACKOFF).start(this::register)::cancel;
   }

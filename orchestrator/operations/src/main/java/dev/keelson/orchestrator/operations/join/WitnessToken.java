@@ -8,7 +8,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 
-/** The server token of a witness, which admits nobody, but needs the token for its backups and to join again. */
+/** Keeps a witness's server token current. A witness admits no servers, but needs it for backups and to rejoin. */
 public final class WitnessToken {
   private WitnessToken() {}
 

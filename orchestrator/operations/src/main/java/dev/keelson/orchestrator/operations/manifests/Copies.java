@@ -12,7 +12,8 @@ import java.util.function.Supplier;
 
 /**
  * The inventories of all servers, during one pass. A server writes what it is about to do, and then reads what the
- * others have written. So of two servers that act on an object at the same time, at least one sees the other.
+ * others have written. So of two servers that act on an object at the same time, at least one sees the other. Only the
+ * worker "manifests" uses it.
  */
 final class Copies {
   private final Inventories inventories;
@@ -31,7 +32,7 @@ final class Copies {
 
   void read() {
     var all = inventories.list().stream().map(Copy::of).toList();
-    // Read second, so that it has every member whose inventory was read.
+    // Read the members after the inventories, so that the set includes the writer of each inventory.
     var current = members.get();
     own.clear();
     live.clear();
@@ -50,7 +51,7 @@ final class Copies {
     return Set.copyOf(own.keySet());
   }
 
-  /** Without objects if there is none. */
+  /** Returns this server's copy of a file, or an empty copy if there is none. */
   Copy own(String path) {
     var copy = own.get(path);
     return copy == null ? Copy.empty(self, path) : copy;
@@ -77,15 +78,15 @@ final class Copies {
         .toList();
   }
 
-  /** The newest copy with the same path and other objects. A removed or skipped file has no say. */
+  /** Returns the newest copy with the same path but different objects. Ignores removed and skipped files. */
   Optional<Copy> differing(Copy copy) {
     return live.values().stream().filter(other -> other.path().equals(copy.path()))
         .filter(other -> !other.wanted().isEmpty() && !other.wanted().equals(copy.wanted())).max(Copy.PRECEDENCE);
   }
 
   /**
-   * The copies of servers that were removed, reinstalled or restored. Nobody has deleted these files, so their objects
-   * are never pruned. Those that a current file has replaced are deleted here, and not returned.
+   * Returns the copies of servers that were removed, reinstalled or restored. No user deleted these files, so their
+   * objects are never pruned. Copies that a current file has replaced are deleted and not returned.
    */
   List<Copy> sweepOrphans() {
     var replaced = orphans.stream().filter(this::isReplaced).toList();

@@ -15,7 +15,7 @@ import java.util.Map;
  *
  * @param modified the file's modification time in milliseconds
  * @param applies counts the times that the server has applied objects of the file
- * @param objects each with the digest of its content, or {@link #HELD} or {@link #PRUNING}
+ * @param objects maps each object to the digest of its content, or {@link #HELD} or {@link #PRUNING}
  */
 record Copy(String name, Holder holder, String path, long modified, long applies, Map<ObjectId, String> objects) {
   /** The object is not applied any more, but must not be pruned yet. */
@@ -31,7 +31,8 @@ record Copy(String name, Holder holder, String path, long modified, long applies
    * The server that has the file.
    *
    * @param member the id of its member
-   * @param token of its data directory: a restored or reinstalled server has another, even with the same member id
+   * @param token a random ID of its data directory; a restored or reinstalled server gets a new one, even with the same
+   *     member id
    */
   record Holder(String server, String member, String token) {}
 
@@ -72,7 +73,7 @@ record Copy(String name, Holder holder, String path, long modified, long applies
         .collect(toMap(Map.Entry::getKey, Map.Entry::getValue));
   }
 
-  /** Empty if the inventory lacks the object. */
+  /** Returns the object's digest, {@link #HELD} or {@link #PRUNING}; empty if the inventory lacks the object. */
   String word(ObjectId id) {
     return objects.getOrDefault(id, "");
   }
@@ -89,7 +90,7 @@ record Copy(String name, Holder holder, String path, long modified, long applies
     return HexFormat.of().formatHex(Sha256.of(text), 0, 8);
   }
 
-  /** A path as a part of an object's name. */
+  /** Converts a path to text that is valid in an object's name. */
   static String label(String path) {
     var label = path.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]+", "-");
     label = label.substring(Math.max(0, label.length() - 60)).replaceAll("^-|-$", "");

@@ -28,7 +28,9 @@ record FileEvents(EventRecorder recorder) {
     }
   }
 
-  /** @param servers those whose copies of the file still have some of the objects */
+  /**
+   * @param servers the servers whose copies of the file still have some of the objects
+   */
   void pruned(String path, Map<Pruned, List<ObjectId>> outcomes, List<String> servers) {
     var deleted = outcomes.getOrDefault(Pruned.DELETED, List.of());
     var kept = outcomes.getOrDefault(Pruned.KEPT, List.of());

@@ -10,7 +10,7 @@ record FileState(String path, Phase phase, String message) {
     /** It has changed, or needs another attempt that is expected to succeed. */
     PENDING,
     APPLIED,
-    /** It is applied, except where a newer file disagrees. */
+    /** It is applied, except for objects that a newer file defines differently. */
     CONFLICT,
     FAILED,
     SKIPPED,

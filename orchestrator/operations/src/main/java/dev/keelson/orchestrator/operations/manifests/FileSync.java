@@ -14,11 +14,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Applies one version of a file. Each pass calls {@link #claim}, and then {@link #apply}. */
+/** Applies one version of a file. In each pass, the worker "manifests" calls {@link #claim}, then {@link #apply}. */
 final class FileSync {
   private final String path;
   private final ManifestFile file;
-  /** For each object that was applied, what the other copies said about it at that time. */
+  /** The result of {@link #rivals} for each object at the time when it was applied. */
   private final Map<ObjectId, List<String>> applied = new HashMap<>();
 
   private final Map<ObjectId, Located> located = new LinkedHashMap<>();
@@ -27,7 +27,7 @@ final class FileSync {
   private final List<String> failures = new ArrayList<>();
   private final List<String> conflicts = new ArrayList<>();
   private boolean isRecorded;
-  /** Stays set if the inventory cannot be written. */
+  /** Whether objects were applied since the inventory's counter was last raised. */
   private boolean hasUnannouncedWrites;
 
   private record Located(Entry entry, Location location) {}
@@ -70,7 +70,7 @@ final class FileSync {
     isRecorded = true;
   }
 
-  /** The objects of a copy whose file has none of them. */
+  /** Returns the copy's objects with every digest replaced by {@link Copy#HELD}. */
   static Map<ObjectId, String> held(Copy copy) {
     var objects = new HashMap<>(copy.objects());
     objects.replaceAll((_, word) -> Copy.isDigest(word) ? Copy.HELD : word);

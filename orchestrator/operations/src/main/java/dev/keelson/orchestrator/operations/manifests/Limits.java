@@ -9,18 +9,18 @@ final class Limits {
   /** The inventory of a file has to fit into a Secret. */
   static final int FILE_OBJECTS_MAX = 2_000;
   static final int FILES_MAX = 500;
-  /** Of any name. The limit is for a link to the wrong directory. */
+  /** The limit on directory entries of any name, which guards against a link to the wrong directory. */
   static final int ENTRIES_MAX = 5_000;
   static final int DEPTH_MAX = 10;
   static final int MESSAGE_CHARS_MAX = 600;
 
-  /** Between two scans. A file is read when two scans in a row have found it unchanged. */
+  /** The time between scans. A file is read when two scans in a row have found it unchanged. */
   static final Duration SCAN_PERIOD = Duration.ofSeconds(1);
   /** An editor removes a file for a moment while it saves, and an object may be on its way to another file. */
   static final Duration PRUNE_DELAY = Duration.ofSeconds(5);
-  /** The same while another file is being written. */
+  /** The longest that pruning waits for another file that is being written. */
   static final Duration PRUNE_DELAY_MAX = Duration.ofMinutes(1);
-  /** Until a failure is reported: the object may need a CRD or namespace that has only just been applied. */
+  /** Failures are reported late, because the object may need a CRD or namespace that has only just been applied. */
   static final Duration REPORT_DELAY = Duration.ofSeconds(4);
   /** After this time, a failure ends the turn of a file, so a webhook that times out delays the others only once. */
   static final Duration TURN = Duration.ofSeconds(5);

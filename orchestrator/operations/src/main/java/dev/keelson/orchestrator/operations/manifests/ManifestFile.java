@@ -18,8 +18,8 @@ import java.util.stream.IntStream;
 /**
  * One version of a file. The objects are not kept in memory, but read again when they are applied.
  *
- * @param entries in the order in which they are applied; none if the file has an error
- * @param words of a file with an error, the kinds and names that it seems to have
+ * @param entries the objects, in the order in which they are applied; none if the file has an error
+ * @param words the kinds and names found in the text of a file that has an error
  */
 record ManifestFile(FileStamp stamp, List<Entry> entries, Optional<String> error, Set<String> words) {
   private static final Pattern KIND_OR_NAME = Pattern.compile("\\b(?:kind|name)[\"']?\\s*:\\s*[\"']?([\\w.:-]{1,253})");
@@ -28,7 +28,7 @@ record ManifestFile(FileStamp stamp, List<Entry> entries, Optional<String> error
    * An object of the file.
    *
    * @param index its position in {@link #objects}
-   * @param id as it is written
+   * @param id the object's identity, as written in the file
    */
   record Entry(int index, String apiVersion, ObjectId id, String digest, boolean isOptional) {}
 

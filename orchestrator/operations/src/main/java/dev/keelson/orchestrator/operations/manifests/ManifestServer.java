@@ -21,7 +21,7 @@ public record ManifestServer(Path dataDirectory, String name, String member, Sup
   }
 
   /**
-   * Exists while the server may have inventories, and has the token that they are recorded under. It is lost with the
+   * Returns the file with the token of this server's inventories; it exists while there may be any. It is lost with the
    * member's data, so that a restored or reinstalled server does not take its empty directory for a deletion.
    */
   Path tokenFile() {

@@ -15,8 +15,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Scans the manifests directory, and starts the rest when it first has a file. It polls, because inotify reports
- * neither the targets of links nor changes on a network file system.
+ * Scans the manifests directory, and starts a {@link PassSchedule} when the first file appears. It polls, because
+ * inotify reports neither the targets of links nor changes on a network file system.
  *
  * <p>The worker "manifests" writes all fields. {@link #addTo} and {@link #close} are for any thread.
  */
@@ -38,7 +38,7 @@ public final class ManifestWatcher implements AutoCloseable {
   ManifestWatcher(ManifestServer server) {
     this.server = server;
     this.hasToken = Files.exists(server.tokenFile());
-    // If files were applied from it, an empty directory in its place would prune them.
+    // Do not recreate a missing directory if files were applied from it: an empty one would prune their objects.
     if (!hasToken && !Files.exists(server.directory(), LinkOption.NOFOLLOW_LINKS)) {
       try {
         Files.createDirectory(server.directory(),
@@ -55,7 +55,7 @@ public final class ManifestWatcher implements AutoCloseable {
     return watcher;
   }
 
-  /** Returns the number of files. */
+  /** Scans the directory once, and returns the number of files. */
   int scan() {
     var scan = DirectoryScan.of(server.directory());
     try {
@@ -84,13 +84,13 @@ public final class ManifestWatcher implements AutoCloseable {
       hasToken = true;
     }
     if (running.scanned(scan) && hasToken) {
-      // So that the next start loads nothing.
+      // Without the token, the next start does not load the inventories.
       Files.deleteIfExists(server.tokenFile());
       hasToken = false;
     }
   }
 
-  /** Adds the state of each file to the server's report. Any thread. */
+  /** Adds the state of each file to the server's report. Thread-safe. */
   public void addTo(ObjectNode report) {
     var running = schedule;
     if (running != null) {

@@ -12,13 +12,14 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The files that processes of this machine have open for writing. A download that stalls leaves a file that no longer
- * changes, and whose first part may be a valid manifest. {@code /proc} is read once, at the first call.
+ * Finds the files that processes of this machine have open for writing. A download that stalls leaves a file that no
+ * longer changes, and whose first part may be a valid manifest. {@code /proc} is read once, at the first call. Only the
+ * worker "manifests" uses it.
  */
 final class OpenFiles {
   private @Nullable Map<Path, String> writers;
 
-  /** The id of a process that is writing the file. */
+  /** Returns the PID of a process that is writing the file. */
   Optional<String> writer(Path file) throws IOException {
     if (writers == null) {
       writers = new HashMap<>();

@@ -75,7 +75,6 @@ final class PassSchedule implements AutoCloseable {
     return states.isEmpty() && scan.equals(DirectoryScan.EMPTY) && !hasChanged;
   }
 
-  /** Any thread. */
   void addTo(ObjectNode report) {
     for (var state : states) {
       report.withArrayProperty("manifests").addObject().put("file", state.path())

@@ -17,7 +17,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Supplier;
 
-/** Brings the cluster in line with this server's directory, in passes. */
+/** Reconciles the cluster with this server's directory, in passes. Only the worker "manifests" uses it. */
 final class Reconciler {
   private final ApiClient client;
   private final Copy.Holder self;
@@ -46,7 +46,7 @@ final class Reconciler {
     var copies = new Copies(inventories(client), self, members);
     var pass = new Pass(Applier.ofDirectory(client), new ServedKinds(client), copies, new OpenFiles(), events, clock);
     track(previous, scan, copies.ownPaths());
-    // Those that fail may be slow.
+    // Failing files go last, because they may be slow.
     var ordered = files.values().stream().sorted(Comparator.comparing(TrackedFile::hasFailed)).toList();
     ordered.forEach(file -> file.claim(pass));
     copies.read();
@@ -102,7 +102,7 @@ final class Reconciler {
     return files.values().stream().anyMatch(TrackedFile::isUnfinished);
   }
 
-  /** Whether that pass should not be put off. */
+  /** Whether the next pass should run without backoff, because a file has changed recently. */
   boolean isUrgent(Instant now) {
     return files.values().stream().anyMatch(file -> file.isUnfinished() && file.isRecent(now));
   }

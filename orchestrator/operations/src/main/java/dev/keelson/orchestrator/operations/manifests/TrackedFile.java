@@ -9,7 +9,10 @@ import java.time.Instant;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** A path of the directory, for as long as the scans find the same there. Each pass calls the steps in their order. */
+/**
+ * Tracks one path of the directory for as long as the scans find it unchanged. In each pass, the worker "manifests"
+ * calls {@link #claim}, {@link #apply} and {@link #prune}, in this order.
+ */
 final class TrackedFile {
   /** What the scans have found. */
   sealed interface Finding {}
@@ -64,7 +67,7 @@ final class TrackedFile {
     return awaitsPruning || (sync == null ? hasFailed() : !sync.isBroken() && (hasFailed() || sync.isUnfinished()));
   }
 
-  /** Whether one of the delays may still be running. */
+  /** Whether the delay for pruning or for reporting a failure may still be running. */
   boolean isRecent(Instant now) {
     return !isOlderThan(Limits.PRUNE_DELAY, now);
   }

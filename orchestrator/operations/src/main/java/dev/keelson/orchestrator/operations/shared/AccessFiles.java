@@ -38,7 +38,7 @@ public final class AccessFiles {
   /**
    * Compares nothing before {@link #start}.
    *
-   * @param files this server's, by flag
+   * @param files this server's files, by flag
    * @param servers the names of the current members
    */
   public AccessFiles(ObjectStore store, String server, Map<String, Path> files, Supplier<List<String>> servers) {
@@ -55,7 +55,7 @@ public final class AccessFiles {
         .repeat(PERIOD, () -> compare().forEach(LOG::warn))::cancel;
   }
 
-  /** Warnings for the differences that were also there last time, and that have not been reported. */
+  /** Returns a warning for each difference that was also found last time, and has not been reported yet. */
   List<String> compare() throws IOException {
     var names = servers.get();
     var current = names.size() < 2 ? List.<String>of() : differences(names);

@@ -27,7 +27,7 @@ import org.slf4j.LoggerFactory;
 public record KeyCheck(Path certDir, KeyFlags flags, Path memberDirectory, boolean usesPeerKeys, boolean replaces) {
   private static final Logger LOG = LoggerFactory.getLogger(KeyCheck.class);
 
-  /** Has the client CA of a cluster that has no fingerprints yet. */
+  /** The key of the ConfigMap with the client CA, used if the cluster has no fingerprints yet. */
   private static final String AUTHENTICATION = "/registry/configmaps/kube-system/extension-apiserver-authentication";
 
   /** Compares with the keys of this member's last start. Must precede the creation of missing keys. */
@@ -64,7 +64,7 @@ public record KeyCheck(Path certDir, KeyFlags flags, Path memberDirectory, boole
     return new StoredRecord<>(store, "keys", KeyFingerprints.class);
   }
 
-  /** Without this, a foreign server that is the first of this version in a cluster would lock the others out. */
+  /** Reads the published client CA. Without it, a server with wrong keys that upgrades first would lock others out. */
   private static Optional<KeyFingerprints> published(ObjectStore store) {
     var pem = store.get(AUTHENTICATION).object().flatMap(stored -> Records.decode(stored.value(), JsonNode.class))
         .map(map -> ConfigMap.of(map).data().getOrZero("client-ca-file")).orElse("");

@@ -24,7 +24,7 @@ import org.slf4j.LoggerFactory;
  * encrypted with the key of the cluster's CA. Each server writes the files, puts them to use, and then records the
  * number that it has reached. A server that was down does so before it serves its API.
  *
- * <p>Any thread. Calls block, and throw the store's refusals.
+ * <p>Thread-safe. Calls block, and throw the store's refusals.
  */
 public final class KeyHandover {
   private static final Logger LOG = LoggerFactory.getLogger(KeyHandover.class);
@@ -44,7 +44,7 @@ public final class KeyHandover {
   /** A member of the store; it is {@code connected} if it runs, as far as this server knows. */
   public record Server(long memberId, String name, boolean connected) {}
 
-  /** Puts the files to use. It may be called although its own files have not changed, and again if it throws. */
+  /** Reloads key files. It may be called although its files are unchanged, and is called again if it throws. */
   @FunctionalInterface
   public interface Listener {
     void keysChanged() throws IOException;
@@ -57,18 +57,22 @@ public final class KeyHandover {
     Map<String, String> of(Map<String, String> files) throws IOException;
   }
 
-  /** @param sealed a {@link Changes}, once for each key of the CA */
+  /**
+   * @param sealed a {@link Changes}, encrypted once with each key of the CA
+   */
   record Published(long generation, List<String> sealed) {}
 
-  /** The last change of each file. A server skips those that it has made, so the operator's later edits stay. */
+  /** The last change of each file. A server skips changes that it has applied, so the operator's later edits stay. */
   record Changes(Map<String, Version> files) {}
 
   record Version(long generation, String text) {}
 
-  /** @param generations by member ID in hexadecimal */
+  /**
+   * @param generations the generation that each server uses, by member ID in hexadecimal
+   */
   record Reached(Map<String, Long> generations) {}
 
-  /** For the server with this member ID; {@code servers} lists all members of the store, including that one. */
+  /** {@code servers} lists all members of the store, including this server's {@code memberId}. */
   public KeyHandover(ObjectStore store, Path certDir, long memberId, Supplier<List<Server>> servers) {
     this.certDir = certDir;
     this.published = new StoredRecord<>(store, "key-changes", Published.class);
@@ -77,7 +81,7 @@ public final class KeyHandover {
     this.servers = servers;
   }
 
-  /** For the server of this member. */
+  /** Creates the handover for the local member. */
   public static KeyHandover of(ObjectStore store, Path certDir, StoreMembers members) {
     return new KeyHandover(store, certDir, members.local().selfId(), () -> members.list().stream()
         .map(member -> new Server(member.id(), name(member), members.isConnected(member.id()))).toList());
@@ -157,7 +161,7 @@ public final class KeyHandover {
     }
   }
 
-  /** Does what a change of the record requires of this server. */
+  /** Writes the latest changes to the files, runs the listeners, and records the generation as reached. */
   synchronized void apply() throws IOException {
     var current = published.read();
     if (current.isEmpty()) {

@@ -45,7 +45,7 @@ public final class Records {
         () -> new IOException(file + " is damaged: restore it from a backup, or delete it")));
   }
 
-  /** Atomically, with mode 600. */
+  /** Writes the file atomically, with mode 600. */
   public static void write(Path file, Object record) throws IOException {
     AtomicFile.writeSecret(file, new String(encode(record), StandardCharsets.UTF_8) + "\n");
   }

@@ -21,12 +21,13 @@ import picocli.CommandLine.Model.OptionSpec;
 
 /**
  * The flags that must be equal on all servers. The first join records them in the store. From then on, a server
- * inherits those that it is not given, and refuses other values.
+ * inherits those that it is not given, and refuses other values. The starting thread sets the flags; request threads
+ * read them afterwards.
  */
 public final class SharedSettings {
   private static final Logger LOG = LoggerFactory.getLogger(SharedSettings.class);
 
-  /** Of a file, the path is shared, so a server that lacks the file does not start. */
+  /** For a flag that names a file, the path is shared, so a server that lacks the file does not start. */
   private static final List<Group> GROUPS = List.of(
       new Group(List.of("oidc-issuer-url", "authentication-config"), List.of("oidc-client-id", "oidc-ca-file",
           "oidc-username-claim", "oidc-username-prefix", "oidc-groups-claim", "oidc-groups-prefix",
@@ -45,7 +46,7 @@ public final class SharedSettings {
       "history-retention", "history-max-bytes", "history-include", "console", "emulated-version",
       "disable-force-detach-on-timeout", "failover", "rebalance", "list-removed-versions")).toList();
 
-  /** What a cluster has if its record was written by a version without these flags. */
+  /** The values assumed if the record was written by a version without these flags. */
   private static final Map<String, String> UNRECORDED = Map.ofEntries(
       entry("pod-network", "auto"), entry("disable-network-policy", "false"), entry("disable-kube-proxy", "false"),
       entry("history-retention", "24h"), entry("history-max-bytes", "64Mi"), entry("history-include", ""),
@@ -86,13 +87,13 @@ public final class SharedSettings {
     this.command = command;
   }
 
-  /** Those that the operator has set. */
+  /** Returns the shared flags that the operator has set. */
   public Map<String, String> given() {
     var parsed = command.commandLine().getParseResult();
     return values(NAMES.stream().filter(name -> parsed.hasMatchedOption(option(name))));
   }
 
-  /** The cluster's, or this server's if none are recorded. */
+  /** Returns the cluster's values, or this server's if none are recorded. */
   public Map<String, String> current(ObjectStore store) {
     return record(store).read().map(Recorded::flags).orElseGet(() -> values(NAMES.stream()));
   }
@@ -106,7 +107,7 @@ public final class SharedSettings {
    * Sets this server's flags to the cluster's, if it has any.
    *
    * @param replaces whether given values become the cluster's
-   * @throws UserError if a given value differs otherwise
+   * @throws UserError if a given value differs and {@code replaces} is false
    */
   public void inherit(ObjectStore store, boolean replaces) {
     var recorded = record(store).read();

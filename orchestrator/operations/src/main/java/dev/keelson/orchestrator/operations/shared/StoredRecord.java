@@ -16,7 +16,7 @@ import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** One record in the store. Blocks, and throws the store's refusals. Any thread. */
+/** Reads and updates one JSON record in the store. Thread-safe. Calls block, and throw the store's refusals. */
 public final class StoredRecord<T> {
   /** The delays after failed reactions. */
   public static final Backoff BACKOFF = new Backoff(Duration.ofMillis(100), Duration.ofSeconds(30));
@@ -28,7 +28,7 @@ public final class StoredRecord<T> {
   private final String key;
   private final Class<T> type;
 
-  /** What has to be done when the record has changed. */
+  /** A callback for changes of the record. */
   @FunctionalInterface
   public interface Reaction {
     void run() throws IOException;
@@ -50,7 +50,7 @@ public final class StoredRecord<T> {
     return updateIf(change.andThen(Optional::of)).orElseThrow();
   }
 
-  /** As {@link #update}, but stores nothing if {@code change} returns nothing. */
+  /** Like {@link #update}, but stores nothing if {@code change} returns nothing. */
   public Optional<T> updateIf(Function<Optional<T>, Optional<T>> change) {
     while (true) {
       var stored = store.get(key).object();
@@ -63,10 +63,10 @@ public final class StoredRecord<T> {
   }
 
   /**
-   * Runs {@code reaction} on a worker: now, after each change of the record, and again after a failure. Closing
-   * the result stops that.
+   * Runs {@code reaction} on a worker: now, after each change of the record, and again after a failure. Closing the
+   * result stops that.
    *
-   * @param what for the log, as in "Failed to ..."
+   * @param what the action, as it completes the log line "Failed to ..."
    */
   public AutoCloseable follow(String what, Reaction reaction) {
     return Workers.SYSTEM.named("follow " + key).backoff(BACKOFF)

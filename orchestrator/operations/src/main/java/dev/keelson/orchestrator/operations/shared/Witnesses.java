@@ -6,12 +6,14 @@ import dev.keelson.orchestrator.storage.ObjectStore;
 import java.util.List;
 import java.util.function.Supplier;
 
-/** Records which members of the store are witnesses. Any thread; blocks, and throws the store's refusals. */
+/** Records which members of the store are witnesses. Thread-safe. Calls block, and throw the store's refusals. */
 public final class Witnesses {
   private final StoredRecord<Recorded> record;
   private volatile List<String> known = List.of();
 
-  /** @param members IDs in hexadecimal; that of a removed member stays until the next witness joins */
+  /**
+   * @param members IDs in hexadecimal; a removed member's ID stays until the next witness joins
+   */
   record Recorded(List<String> members) {}
 
   public Witnesses(ObjectStore store) {
@@ -21,7 +23,7 @@ public final class Witnesses {
   /**
    * Records a learner as the witness, before it gets its vote.
    *
-   * @throws UserError if another of the members is one: two would hand leadership to each other
+   * @throws UserError if another member is a witness, because two would hand leadership to each other
    */
   public void register(long id, Supplier<List<LocalMember>> members) {
     var _ = record.update(recorded -> {

@@ -6,7 +6,7 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.Optional;
 
-/** The age of the last good backup, and the servers whose backups fail or are overdue. */
+/** Reports the age of the last good backup, and the servers whose backups fail or are overdue. */
 final class BackupFindings implements Topic {
   private static final String REHEARSED = "rehearsalAgeSeconds";
 

@@ -6,12 +6,12 @@ import java.util.Optional;
 
 /** One entry of a server's list of members, with the report of that member if it has responded. */
 public record ClusterMember(JsonNode entry) {
-  /** In hexadecimal, as etcdctl prints it. */
+  /** Returns the member ID in hexadecimal, as etcdctl prints it. */
   public String id() {
     return entry.path("id").asText();
   }
 
-  /** The id for a member that has never started, and so has no name yet. */
+  /** Returns the name, or the ID if the member has never started and so has no name. */
   public String name() {
     return entry.path("name").asText().isEmpty() ? id() : entry.path("name").asText();
   }
@@ -20,7 +20,7 @@ public record ClusterMember(JsonNode entry) {
     return entry.path("learner").asBoolean();
   }
 
-  /** A server of an earlier release only passes on what the witness says of itself. */
+  /** Also checks the member's own report, because servers of earlier releases do not mark witnesses. */
   public boolean isWitness() {
     return entry.path("witness").asBoolean() || report().path("witness").asBoolean();
   }

@@ -5,11 +5,14 @@ import dev.keelson.orchestrator.client.event.EventType;
 import dev.keelson.orchestrator.server.ApiServer;
 import java.util.Set;
 
-/** A server's part when a member is short of disk space: it sends clients elsewhere, and records the events. */
+/**
+ * Disconnects clients while this server is short of disk space, and records events about all members' shortages. The
+ * member calls it back; {@code aside} belongs to the replica's loop.
+ */
 public final class DiskShortage {
   private final LocalMembers members;
   private final ServerEvents events;
-  private Set<Long> aside = Set.of(); // owned by the replica's loop
+  private Set<Long> aside = Set.of(); // the members that have stepped aside
 
   private DiskShortage(LocalMembers members, ServerEvents events) {
     this.members = members;

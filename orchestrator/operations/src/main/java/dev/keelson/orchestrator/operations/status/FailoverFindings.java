@@ -11,9 +11,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** The servers' {@code --failover}, and what has recently happened to machines. Neither changes the health. */
+/** Reports the servers' {@code --failover} mode and recent failover events. Neither affects the health. */
 public final class FailoverFindings implements Topic {
-  /** In the report of a server, and in the document. */
+  /** The field's name, both in a server's report and in the status document. */
   static final String FIELD = "failover";
   private static final String MIXED = "mixed";
   private static final String EVENTS = "failoverEvents";
@@ -60,7 +60,7 @@ public final class FailoverFindings implements Topic {
     } + report.path(EVENTS).valueStream().map(FailoverFindings::line).collect(Collectors.joining()));
   }
 
-  /** Without control characters, because anybody who may create events chooses the text. */
+  /** Replaces control characters, because any user who may create events chooses the text. */
   private static String line(JsonNode event) {
     return "\n  " + "%s %s %s: %s".formatted(event.path("time").asText(), event.path("node").asText(),
         event.path("reason").asText(), event.path("message").asText()).replaceAll("\\p{Cc}", " ");

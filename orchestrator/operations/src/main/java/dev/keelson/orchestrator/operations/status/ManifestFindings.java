@@ -12,11 +12,11 @@ import java.util.LinkedHashMap;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** The files in the servers' manifests directories. One that fails does not make the cluster degraded. */
+/** Reports the files in the servers' manifests directories. A failing file does not make the cluster degraded. */
 final class ManifestFindings implements Topic {
   private static final int LINES_MAX = 12;
 
-  /** What several servers say about a file in the same words. */
+  /** The state of a file. Identical states from several servers are merged into one line. */
   private record Line(String file, String state, String message) {
     static Line of(JsonNode entry) {
       return new Line(entry.path("file").asText(), entry.path("state").asText(), entry.path("message").asText());

@@ -9,7 +9,7 @@ import java.util.Optional;
 
 /** Adds the members of a server's view to a report, with their certificates, alarms and problems. */
 public final class MemberFindings {
-  /** In log entries. At this gap, etcd begins to refuse requests. */
+  /** The lag, in log entries, at which etcd begins to refuse requests. */
   private static final long LAG_MAX = 5_000;
   /** Well below the five minutes by which new certificates are backdated. */
   private static final long CLOCK_OFFSET_MAX_SECONDS = 60;
@@ -104,7 +104,7 @@ public final class MemberFindings {
     }
   }
 
-  /** The entries that the leader has committed and the member has not applied or, if it is silent, not received. */
+  /** Counts the committed entries that the member has not applied or, if it does not respond, not received. */
   private Optional<Long> lag(ClusterMember member) {
     return leader.map(ClusterMember::report).filter(facts -> facts.has("commitIndex")).flatMap(facts -> {
       var reached = member.report().has("appliedIndex")

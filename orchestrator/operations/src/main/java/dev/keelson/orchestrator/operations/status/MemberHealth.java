@@ -7,10 +7,10 @@ import java.util.List;
 /**
  * What {@code keelson status} concludes about one member.
  *
- * @param state as in its table of members
+ * @param state the state shown in the command's table of members
  */
 public record MemberHealth(ClusterMember member, String state) {
-  /** In the order of their names. */
+  /** Returns the health of each member, sorted by name. */
   public static List<MemberHealth> of(ServerView view, Instant now) {
     var report = new Report(now);
     MemberFindings.add(report, view);

@@ -24,14 +24,14 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 
-/** Reports on all members, and removes one. Requests run on virtual threads. */
+/** Serves the status of all members, and the removal of a member. Thread-safe; requests run on virtual threads. */
 public final class MemberRoutes {
   public static final String STATUS = "/keelson/v1/status";
-  /** Followed by the member's id in hexadecimal. */
+  /** The path prefix for removing a member, followed by its ID in hexadecimal. */
   public static final String MEMBERS = "/keelson/v1/members/";
-  /** Followed by the address of a removed server, which otherwise stays an endpoint until its entry expires. */
+  /** The path prefix for withdrawing a removed server's address, which otherwise stays an endpoint until it expires. */
   public static final String ADDRESSES = "/keelson/v1/server-addresses/";
-  /** Longer than an election takes, and short enough for somebody who waits. */
+  /** Longer than an election takes, and short enough for an interactive command. */
   private static final Duration ANSWER_MAX = Duration.ofSeconds(3);
 
   private final RunningMember member;

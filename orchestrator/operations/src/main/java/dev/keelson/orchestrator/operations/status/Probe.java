@@ -9,8 +9,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A query that is polled and may hang. Callers share one query, and get the previous result while it is slow, so a dead
- * member delays nobody and a busy one is not reported as dead. Thread-safe.
+ * Caches a query that is polled and may hang. Callers share one query, and get the previous result while it is slow, so
+ * a dead member delays no caller and a busy one is not reported as dead. Thread-safe.
  */
 final class Probe<T> {
   private static final Duration SHARED_FOR = Duration.ofMillis(500);

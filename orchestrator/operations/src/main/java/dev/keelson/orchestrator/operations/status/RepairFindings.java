@@ -5,7 +5,7 @@ import static java.util.stream.Collectors.joining;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.Optional;
 
-/** Servers that run with a damaged store, and those that keep the data of a repair. Only the first are a problem. */
+/** Reports servers with a damaged store, which is a problem, and servers that still keep data from a repair. */
 final class RepairFindings implements Topic {
   @Override
   public void check(Report report, ServerView view) {

@@ -18,7 +18,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.StreamSupport;
 
-/** The findings of {@code keelson status}, as the document that {@code -o json} prints. */
+/**
+ * Collects the findings of {@code keelson status} in the document that {@code -o json} prints. Only the command's or
+ * the request's thread uses an instance.
+ */
 public final class Report {
   /** Certificates are renewed with more than twice as much time left, so renewal has been failing by then. */
   private static final Duration EXPIRY_MARGIN = Duration.ofDays(30);

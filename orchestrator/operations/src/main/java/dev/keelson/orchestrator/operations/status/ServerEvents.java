@@ -10,7 +10,7 @@ import dev.keelson.orchestrator.types.ApiObject;
 import dev.keelson.orchestrator.user.User;
 import java.time.InstantSource;
 
-/** Records events about servers in kube-system. Their kind is not a resource of the API. Any thread; never blocks. */
+/** Records events about servers in kube-system. Their kind is not a resource of the API. Thread-safe; never blocks. */
 public final class ServerEvents implements AutoCloseable {
   private final EventWriter writer;
   private final EventRecorder recorder;

@@ -13,8 +13,8 @@ import java.util.Optional;
 /**
  * What a server adds to the report of its member.
  *
- * @param address as in the endpoints of the service {@code kubernetes}
- * @param servingCertificate of {@code --tls-cert-file}
+ * @param address the server's address in the endpoints of the service {@code kubernetes}
+ * @param servingCertificate the file in {@code --tls-cert-file}
  */
 public record ServerFacts(
     String address, int port, Path certDir, Optional<Path> servingCertificate, InstantSource clock) {

@@ -9,7 +9,7 @@ import java.util.function.ToLongFunction;
 /**
  * The members of a cluster as one server sees them.
  *
- * @param url at which the server has responded
+ * @param url the URL at which the server has responded
  */
 public record ServerView(String url, JsonNode status) {
   /** Whether a majority has just confirmed a read of this server. */

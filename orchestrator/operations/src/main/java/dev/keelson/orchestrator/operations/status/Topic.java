@@ -6,7 +6,7 @@ import java.util.Optional;
 
 /** A subject of {@code keelson status} with its own findings and its own line in the summary. */
 public interface Topic {
-  /** In the order of their lines. */
+  /** Returns all topics, in the order of their lines. */
   static List<Topic> all() {
     return List.of(
         new FailoverFindings(),

@@ -3,7 +3,7 @@ package dev.keelson.orchestrator.operations.status;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.Optional;
 
-/** An unfinished {@code keelson upgrade}. It is not a problem: a cluster works with mixed releases. */
+/** Reports an unfinished {@code keelson upgrade}. It is not a problem: a cluster works with mixed releases. */
 public final class UpgradeFindings implements Topic {
   public static void add(Report report, String phase, String version, String summary) {
     report.document().putObject("upgrade").put("phase", phase).put("version", version).put("summary", summary);

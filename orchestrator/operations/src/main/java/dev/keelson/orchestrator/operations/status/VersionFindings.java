@@ -11,9 +11,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The releases of servers and agents, and the data format. Mixed releases are normal in an upgrade: no problem. */
+/** Reports the releases of servers and agents, and the data format. Mixed releases are not a problem. */
 public final class VersionFindings implements Topic {
-  /** For the releases that do not report their version. */
+  /** The label for releases that do not report their version. */
   public static final String EARLIER = "an earlier release";
   private static final Pattern AGENT = Pattern.compile(".*\\+keelson\\.(.+)");
 

@@ -20,22 +20,22 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** The local volumes, and the age of their backups. Backups are optional, so a volume without one is no problem. */
+/** Reports the local volumes and the age of their backups. Backups are optional, so lacking one is no problem. */
 public final class VolumeFindings implements Topic {
   private static final int LINES_MAX = 5;
 
   /**
    * The audit of one repository of a volume.
    *
-   * @param isInUse whether the claim exists, and the repository has its newest snapshot or is that of a schedule. No
-   *     later backup ends another finding, so that must not degrade the cluster.
+   * @param isInUse whether the claim exists, and the repository has its newest snapshot or is used by a schedule. Other
+   *     findings must not degrade the cluster, because no later backup would clear them.
    */
   private record Finding(BackupRecord backups, String base, Audit audit, boolean hasClaim, boolean isInUse) {
     String claim() {
       return "the " + (hasClaim ? "" : "deleted ") + "claim " + backups.namespace() + "/" + backups.claim();
     }
 
-    /** With all flags, because the settings may no longer choose any volume. */
+    /** Returns a backup command with all flags, because the settings may no longer select any volume. */
     String command() {
       return "\"keelson backup save --backup-volumes=namespace:" + backups.namespace() + " --backup-volumes-repository="
           + base + "\"";
@@ -104,7 +104,7 @@ public final class VolumeFindings implements Topic {
         + first.audit().unchecked() + ".");
   }
 
-  /** Of the snapshots that are not known to be lost. */
+  /** Returns the time of the newest snapshot that is not known to be lost. */
   public static Optional<Instant> newest(BackupRecord backups) {
     try {
       return backups.copies().stream().filter(copy -> !backups.isLost(copy)).findFirst()
@@ -124,7 +124,7 @@ public final class VolumeFindings implements Topic {
     return "Volumes";
   }
 
-  /** Those without a backup come first, and then the oldest. */
+  /** Lists volumes without a backup first, then those with the oldest backups. */
   @Override
   public Optional<String> summary(JsonNode report) {
     if (report.has("volumesError")) {

@@ -3,7 +3,7 @@ package dev.keelson.orchestrator.operations.status;
 import java.util.List;
 import java.util.Optional;
 
-/** The problems of a cluster that has a witness. */
+/** Reports the problems of a cluster that has a witness. */
 final class WitnessFindings {
   private WitnessFindings() {}
 

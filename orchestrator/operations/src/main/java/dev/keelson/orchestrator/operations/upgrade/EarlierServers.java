@@ -4,7 +4,7 @@ import dev.keelson.base.UserError;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Words the refusal for servers whose release has no {@code keelson upgrade}. */
+/** Builds the error for servers whose release has no {@code keelson upgrade}. */
 public final class EarlierServers {
   public static final String LAST_RELEASE = "0.1.0";
 

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Advances a plan from what its machines report. Pure. */
+/** Computes the next state of an upgrade plan from what its machines report. Has no side effects. */
 final class NextStep {
   /** Longer than a machine takes to install a package, wait for health in vain, and return. */
   static final Duration STEP_MAX = Duration.ofMinutes(30);
@@ -23,20 +23,22 @@ final class NextStep {
 
   private NextStep() {}
 
-  /** The steps whose machines {@link #advance} needs to hear from. */
+  /** Returns the steps whose machines must be polled before {@link #advance}. */
   static List<Step> due(Upgrade plan) {
     var installing = plan.in(State.INSTALLING);
     return !installing.isEmpty() ? installing : Stream.of(plan.in(State.STAGING).stream().limit(STAGING_MAX),
         plan.in(State.STAGED).stream().limit(1), plan.in(State.OFF).stream()).flatMap(steps -> steps).toList();
   }
 
-  /** The plan with the present ids of its members. A server that repairs its data joins again under a new one. */
+  /** Updates the member IDs in the plan, because a server that repairs its data rejoins with a new ID. */
   static Upgrade afterRepairs(Upgrade plan, Quorum quorum) {
     return plan.with(plan.steps().stream()
         .map(step -> quorum.successor(step.machine()).map(step::with).orElse(step)).toList(), plan.waitingFor());
   }
 
-  /** @param unchanged for how long the plan has been as it is */
+  /**
+   * @param unchanged the time since the plan last changed
+   */
   static Upgrade advance(Upgrade plan, List<Observation> observations, Quorum quorum, Duration unchanged) {
     var byMachine = observations.stream().collect(Collectors.toMap(Observation::machine, seen -> seen));
     var steps = new ArrayList<Step>();

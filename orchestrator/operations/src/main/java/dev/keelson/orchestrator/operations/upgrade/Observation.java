@@ -12,9 +12,9 @@ import java.util.Optional;
 record Observation(Machine machine, Presence presence, String version, Optional<Facts> facts, String cause) {
   enum Presence {
     HEALTHY,
-    /** Silent or unhealthy. */
+    /** It does not respond, or is unhealthy. */
     OFF,
-    /** Of a release without {@code keelson upgrade}. */
+    /** It runs a release without {@code keelson upgrade}. */
     EARLIER,
     REMOVED
   }
@@ -35,7 +35,7 @@ record Observation(Machine machine, Presence presence, String version, Optional<
     return new Observation(machine, Presence.OFF, version, facts, why);
   }
 
-  /** Its facts, if it is healthy and accepts orders. */
+  /** Returns the facts if the machine is healthy and accepts orders. */
   Optional<Facts> willing() {
     return facts.filter(known -> presence == Presence.HEALTHY && !known.switchedOff() && known.obstacle().isEmpty());
   }

@@ -4,9 +4,9 @@ import dev.keelson.orchestrator.client.files.SharedFile;
 import dev.keelson.orchestrator.upgrade.Facts;
 import dev.keelson.orchestrator.upgrade.PackageKind;
 
-/** A package that the administrator has given to the command. {@code name} is that of its file. */
+/** A package that the administrator has given to the command. {@code name} is its file name. */
 public record OfferedPackage(String name, String version, String arch, PackageKind kind, SharedFile file) {
-  /** For a shell in the directory of the file. */
+  /** Returns the shell command that installs the package from its directory. */
   public String installCommand() {
     var path = name.matches("[\\w.+~-]+") ? "./" + name : "'./" + name.replace("'", "'\\''") + "'";
     return kind == PackageKind.DEB ? "sudo apt install -y " + path

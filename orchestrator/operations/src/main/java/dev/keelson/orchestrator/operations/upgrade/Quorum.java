@@ -5,24 +5,24 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** The members of the store, which decide whether the cluster can spare a machine for a restart. */
+/** Decides from the members' health whether the cluster can spare a machine for a restart. */
 record Quorum(List<MemberHealth> members) {
   Optional<MemberHealth> find(Machine machine) {
     return members.stream().filter(each -> each.member().id().equals(machine.member())).findFirst();
   }
 
-  /** The member with the name of one that has left. */
+  /** Returns the member that has replaced a removed one under the same name. */
   Optional<Machine> successor(Machine machine) {
     return machine.role() == Machine.Role.NODE || find(machine).isPresent() ? Optional.empty()
         : members.stream().map(Machine::of).filter(each -> each.name().equals(machine.name())).findFirst();
   }
 
-  /** Such a member has no name until it has started, so it may be the successor of any. */
+  /** A learner has no name until it has started, so it may be the successor of any member. */
   boolean hasLearner() {
     return members.stream().anyMatch(each -> each.member().isLearner());
   }
 
-  /** Empty if it can. A cluster's only server may restart, because there is no other way to upgrade it. */
+  /** Returns why a machine must not restart now. A cluster's only server may: there is no other way to upgrade it. */
   Optional<String> obstacle(Machine machine) {
     var voters = members.stream().filter(each -> !each.member().isLearner()).toList();
     var others = voters.stream().filter(each -> !each.member().id().equals(machine.member())).toList();

@@ -25,8 +25,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Connects a server or a witness to upgrades. Do that before the member reports its version: a member that has started
- * and lacks the peer page counts as an earlier release.
+ * Starts the upgrade support of a server or a witness. The starting thread must call it before the member reports its
+ * version, because a started member without the upgrade endpoint on its peer port counts as an earlier release.
  */
 public final class ServerUpgrades {
   private static final Logger LOG = LoggerFactory.getLogger(ServerUpgrades.class);
@@ -37,7 +37,9 @@ public final class ServerUpgrades {
   private final StoredUpgrade stored;
   private final String self;
 
-  /** @param kubeconfig the administrator's */
+  /**
+   * @param kubeconfig the administrator's kubeconfig
+   */
   public ServerUpgrades(RunningMember member, Settings settings, Path kubeconfig) {
     this.member = member;
     this.settings = settings;
@@ -64,7 +66,7 @@ public final class ServerUpgrades {
     takeOrders(this::downloadFromAnyServer, closing);
   }
 
-  /** The request carries no order: the member reads that from the store. */
+  /** Serves the peer endpoint. A request is only a notification: the member reads its order from the store. */
   private void takeOrders(LocalUpgrades.Fetch fetch, Closer closing) {
     var machine = closing.add(LocalUpgrades.ofThisProcess());
     member.reports().serve(Survey.PEER_PATH, page -> {

@@ -4,13 +4,13 @@ package dev.keelson.orchestrator.operations.upgrade;
  * One machine's part of an upgrade.
  *
  * @param from the version that it ran before
- * @param sha256 of its package; empty for a rollback, and until the machine has responded
+ * @param sha256 the checksum of its package; empty for a rollback, and until the machine has responded
  * @param note why it is off, has failed, or is left to the administrator
  */
 public record Step(Machine machine, String from, State state, String sha256, String note) {
   private static final int TEXT_MAX = 1_000;
 
-  /** A machine usually goes through the first four. */
+  /** A machine usually goes through the first four states, in order. */
   public enum State {
     /** It fetches and checks its package. */
     STAGING,

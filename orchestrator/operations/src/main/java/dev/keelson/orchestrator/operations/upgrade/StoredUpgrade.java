@@ -5,7 +5,7 @@ import dev.keelson.orchestrator.storage.ObjectStore;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** The cluster's latest plan. It is no object of the API, so no permission on objects reaches it. Any thread. */
+/** Stores the cluster's latest plan outside the Kubernetes API, so that no RBAC rule grants access. Thread-safe. */
 final class StoredUpgrade {
   private final StoredRecord<Entry> record;
   private final long cluster;
@@ -17,7 +17,7 @@ final class StoredUpgrade {
     this.cluster = cluster;
   }
 
-  /** Linearizable. */
+  /** Reads the plan linearizably. */
   Optional<Upgrade> read() {
     return record.read().map(this::plan);
   }
@@ -27,13 +27,13 @@ final class StoredUpgrade {
     return entry.cluster() == cluster ? entry.plan() : entry.plan().cancel();
   }
 
-  /** As {@link StoredRecord#updateIf}. */
+  /** See {@link StoredRecord#updateIf}. */
   Optional<Upgrade> updateIf(Function<Optional<Upgrade>, Optional<Upgrade>> change) {
     return record.updateIf(stored -> change.apply(stored.map(this::plan)).map(next -> new Entry(cluster, next)))
         .map(Entry::plan);
   }
 
-  /** False if the plan has changed meanwhile, as by a cancellation or another leader. */
+  /** Returns false if the plan has changed meanwhile, for example by a cancellation or another leader. */
   boolean replace(Upgrade expected, Upgrade next) {
     return updateIf(stored -> stored.filter(expected::equals).map(_ -> next)).isPresent();
   }

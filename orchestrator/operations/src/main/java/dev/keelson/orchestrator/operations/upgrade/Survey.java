@@ -38,14 +38,14 @@ import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
 
 /**
- * Queries machines: members on their peer ports, and agents through the node proxy. Any thread; blocks.
+ * Queries machines: members on their peer ports, and agents through the node proxy. Thread-safe; blocks.
  *
  * @param self the id of this server's member
  */
 record Survey(RestClient client, PeerRequests peers, String self, InstantSource clock) {
-  /** The prefix of a member's pages. */
+  /** The prefix of the upgrade endpoints on a member's peer port. */
   static final String PEER_PATH = "/keelson/upgrade/";
-  /** Makes a member read and follow its order before it reports. */
+  /** The endpoint that makes a member read and follow its order before it reports. */
   static final String NOTIFY = "notify";
 
   private static final Duration ANSWER_MAX = Duration.ofSeconds(15);
@@ -55,7 +55,7 @@ record Survey(RestClient client, PeerRequests peers, String self, InstantSource 
     return MemberHealth.of(new ServerView("", client.read(MemberRoutes.STATUS)), clock.instant());
   }
 
-  /** All machines, in the order of an upgrade. This server, at which the administrator works, is the last server. */
+  /** Queries all machines, in upgrade order. This server, where the administrator works, is the last server. */
   List<Observation> all(List<MemberHealth> members) {
     var ordered = members.stream().sorted(Comparator.comparing((MemberHealth each) -> Machine.of(each).role())
         .thenComparing(each -> each.member().id().equals(self))).toList();
@@ -82,7 +82,7 @@ record Survey(RestClient client, PeerRequests peers, String self, InstantSource 
         || (Machines.isServer(node) && Machines.hosts(node, health.peerUrl()));
   }
 
-  /** Also tells the machines to follow their orders. */
+  /** Queries the machines of these steps, and notifies them to follow their orders. */
   List<Observation> poll(List<Step> steps, Quorum quorum) {
     return concurrently(steps, step -> {
       var machine = step.machine();
@@ -104,7 +104,7 @@ record Survey(RestClient client, PeerRequests peers, String self, InstantSource 
     }
     try {
       var body = peers.post(health.peerUrl(), PEER_PATH + (notify ? NOTIFY : "facts"), ANSWER_MAX);
-      // A member with an order has had the page, and lacks it only while it starts.
+      // A member with an order is known to have the endpoint, and lacks it only while it starts.
       var seen = body.map(text -> Observation.of(machine, RecordJson.parse(text, Facts.class)))
           .orElseGet(() -> notify ? Observation.off(machine, health.version(), "starting")
               : Observation.without(machine, Presence.EARLIER, health.version()));
@@ -114,7 +114,10 @@ record Survey(RestClient client, PeerRequests peers, String self, InstantSource 
     }
   }
 
-  /** @param installing such a node is queried even if it is not Ready, because it may have a failure to report */
+  /**
+   * @param installing whether the node is installing; it is then queried even if it is not Ready, because it may have a
+   *     failure to report
+   */
   private Observation agent(Node node, boolean notify, boolean installing) {
     var machine = Machine.node(node.name());
     var version = release(node).orElse("unknown");

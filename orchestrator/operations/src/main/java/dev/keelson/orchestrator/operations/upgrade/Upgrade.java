@@ -16,13 +16,13 @@ import java.util.function.Predicate;
  * new field must be optional.
  *
  * @param packages none for a rollback
- * @param steps in the order of installation
+ * @param steps one step per machine, in the order of installation
  * @param waitingFor why the next server may not restart yet, or empty
  * @param formats the newest data format that each version reads, for the versions that members have run
  */
 public record Upgrade(String id, String version, List<OfferedPackage> packages, List<Step> steps, String waitingFor,
     boolean cancelled, Map<String, Integer> formats) {
-  /** Follows from the steps. */
+  /** The overall state, derived from the steps. */
   public enum Phase {
     RUNNING,
     /** Only machines that are off remain. */
@@ -84,7 +84,7 @@ public record Upgrade(String id, String version, List<OfferedPackage> packages, 
     }
   }
 
-  /** Empty if nothing is required of the machine now. */
+  /** Returns the machine's current order; empty if it has nothing to do now. */
   Optional<Order> orderFor(Predicate<Machine> machine) {
     return steps.stream().filter(step -> machine.test(step.machine()) && step.state().isActive() && continues())
         .findFirst().map(step -> {

@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Advances the stored plan while this server leads the store. The worker "upgrade" owns all fields, and is idle while
- * no plan continues.
+ * no upgrade is in progress.
  */
 final class UpgradeDriver {
   private static final Logger LOG = LoggerFactory.getLogger(UpgradeDriver.class);
@@ -39,7 +39,7 @@ final class UpgradeDriver {
   private boolean idle;
   /** The plan of the last step, if this server drove it. */
   private Optional<Upgrade> driven = Optional.empty();
-  /** This is not in the plan, because the time in which no server could drive it must not count against a machine. */
+  /** When the plan last changed. Kept in memory, so that time without a leader does not count against a machine. */
   private long unchangedSince;
 
   private UpgradeDriver(StoredUpgrade stored, Survey survey, BooleanSupplier leads, UpgradeEvents events,
@@ -62,7 +62,7 @@ final class UpgradeDriver {
     return parts;
   }
 
-  /** A plan that continues is read at each step anyway, and its own changes must not shorten the pauses. */
+  /** Wakes only an idle worker: an active one reads the plan anyway, and its own writes must not shorten pauses. */
   private void planChanged() {
     if (idle) {
       worker.wake();

@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Writes the course of an upgrade to the log and to events, because auditing is off by default. Any thread. */
+/** Writes the course of an upgrade to the log and to events, because auditing is off by default. Thread-safe. */
 record UpgradeEvents(ServerEvents events, String server) {
   private static final Logger LOG = LoggerFactory.getLogger(UpgradeEvents.class);
 

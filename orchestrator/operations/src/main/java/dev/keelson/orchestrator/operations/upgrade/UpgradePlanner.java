@@ -17,13 +17,13 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * Makes the plan for a request, or throws a UserError that says why nothing may change. Pure.
+ * Creates the plan for a request, or throws a UserError that says why it is refused. Has no side effects.
  *
- * @param machines in the order of an upgrade
+ * @param machines all machines, in upgrade order
  * @param last the cluster's latest plan
  */
 record UpgradePlanner(List<MemberHealth> members, List<Observation> machines, Optional<Upgrade> last) {
-  /** Every release that has {@code keelson upgrade} reads it. */
+  /** The data format that every release with {@code keelson upgrade} can read. */
   private static final int COMMON_FORMAT = 3;
 
   Upgrade plan(UpgradeRequest request) {
@@ -98,7 +98,7 @@ record UpgradePlanner(List<MemberHealth> members, List<Observation> machines, Op
     }
   }
 
-  /** Also if no machine needs a package. One that has not responded may have any architecture. */
+  /** Refuses packages that fit no machine, even if none needs an upgrade. An unresponsive machine may fit any. */
   private void checkArchitecture(List<OfferedPackage> packages) {
     var offered = packages.stream().map(OfferedPackage::arch).distinct().toList();
     if (machines.stream().allMatch(seen -> seen.facts().filter(facts -> !offered.contains(facts.arch())).isPresent())) {

@@ -45,7 +45,7 @@ public final class UpgradeRoutes {
         .addSelfAuthorizing("GET", Order.PATH, this::order);
   }
 
-  /** For clients. */
+  /** Decodes the plan from a response, on the client's side. */
   public static Optional<Upgrade> decode(JsonNode response) {
     return response.isEmpty() ? Optional.empty() : Optional.of(Records.decode(Records.encode(response), Upgrade.class)
         .orElseThrow(() -> new UserError("cannot read the plan: use the same version of keelson as the server")));

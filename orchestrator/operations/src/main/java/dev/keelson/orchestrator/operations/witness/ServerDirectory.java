@@ -13,14 +13,19 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 
-/** The API URLs of the servers, in a file of a witness, which has no API of its own for commands to use. One thread. */
+/**
+ * Records the servers' API URLs in a file, for commands on a witness, which serves no API itself. Only the worker
+ * "witness-kubeconfig" uses an instance.
+ */
 public final class ServerDirectory {
   private final Path dataDirectory;
   private final Function<LocalMember, Optional<String>> query;
   private final Set<LocalMember> answered = new HashSet<>();
   private Map<String, String> urls;
 
-  /** @param urls by member ID in hexadecimal */
+  /**
+   * @param urls the API URLs, by member ID in hexadecimal
+   */
   record Recorded(Map<String, String> urls) {}
 
   /** @param query the URL that a member reports; empty if it is down or starting */
@@ -30,7 +35,7 @@ public final class ServerDirectory {
     this.urls = recorded(dataDirectory);
   }
 
-  /** Empty unless the directory is that of a witness. */
+  /** Returns the recorded URLs; empty unless the data directory belongs to a witness. */
   public static List<String> read(Path dataDirectory) {
     return List.copyOf(recorded(dataDirectory).values());
   }

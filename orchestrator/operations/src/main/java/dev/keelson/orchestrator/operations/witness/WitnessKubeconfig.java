@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class WitnessKubeconfig {
   private static final Logger LOG = LoggerFactory.getLogger(WitnessKubeconfig.class);
-  /** While the members stay the same, a turn only reads their list from memory. */
+  /** While the members stay the same, a check only reads their list from memory. */
   private static final Duration PERIOD = Duration.ofSeconds(10);
   private static final Duration ANSWER_MAX = Duration.ofSeconds(3);
 

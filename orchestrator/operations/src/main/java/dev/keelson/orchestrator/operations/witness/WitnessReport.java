@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.operations.status.ServerFacts;
 import java.nio.file.Path;
 
-/** What a witness adds to the report of its member. Any thread. */
+/** Adds a witness's fields to the report of its member. Thread-safe. */
 public record WitnessReport(ServerFacts facts, Path dataDirectory) {
   public void addTo(ObjectNode report) {
     facts.addTo(report);

@@ -31,8 +31,8 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
 /**
- * An {@link dev.keelson.orchestrator.storage.ObjectStore} in the etcd member of this process. Closing it does not stop
- * the member.
+ * An {@link dev.keelson.orchestrator.storage.ObjectStore} in the etcd member of this process. Thread-safe; calls block.
+ * Closing it does not stop the member.
  */
 public final class LocalStore implements ObjectStore {
   private static final byte[] THIS_KEY_ALONE = new byte[0];
@@ -75,7 +75,7 @@ public final class LocalStore implements ObjectStore {
     return swap(write(expectedRevision, to -> to.delete(Keys.bytes(key), expectedRevision, puts(attachments))));
   }
 
-  /** A write that fails although its key is as expected has failed at the fence. */
+  /** Writes under the thread's fence. If the write fails although the key is as expected, the fence rejected it. */
   private LocalSwap write(long expectedRevision, Function<LocalKv, CompletableFuture<LocalSwap>> change) {
     var token = StoreFence.current();
     var swap = done(change.apply(token.map(held -> kv.fencedBy(Keys.bytes(held.key()), held.revision())).orElse(kv)));
@@ -193,7 +193,7 @@ public final class LocalStore implements ObjectStore {
     return swap.done() ? new Swap.Made(swap.revision()) : new Swap.Lost(swap.current().map(LocalStore::stored));
   }
 
-  /** Waits for an answer of the member; its errors become refusals. */
+  /** Waits for the member's response, and converts its errors to refusals. */
   public static <T> T done(CompletableFuture<T> answer) {
     try {
       return answer.join();

@@ -29,7 +29,9 @@ public final class StoreFence implements Fence {
   /** @param lost set when a write was rejected */
   record Token(String key, long revision, AtomicBoolean lost) {}
 
-  /** @param identity stored for those who inspect the key */
+  /**
+   * @param identity the value stored in the key, for information only
+   */
   public StoreFence(ObjectStore store, String lease, String identity) {
     this.store = store;
     this.key = PREFIX + lease;
@@ -61,7 +63,7 @@ public final class StoreFence implements Fence {
     return claimed.lost().get();
   }
 
-  /** A proxy, so that no method of the client can be forgotten. */
+  /** Returns a client whose writes are fenced. It is a dynamic proxy, so that no method can be forgotten. */
   @Override
   public ApiClient guard(ApiClient client) {
     var bound = ScopedValue.where(CURRENT, claimed);

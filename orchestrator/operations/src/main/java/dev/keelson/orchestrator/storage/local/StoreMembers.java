@@ -4,7 +4,7 @@ import dev.keelson.api.etcd.local.LocalMember;
 import dev.keelson.api.etcd.local.LocalMembers;
 import java.util.List;
 
-/** The list of members, for threads that may block. Failures are refusals, like those of {@link LocalStore}. */
+/** Blocking calls to list and change the store's members. Failures are thrown as refusals, as in {@link LocalStore}. */
 public record StoreMembers(LocalMembers local) {
   public List<LocalMember> list() {
     return LocalStore.done(local.list());
@@ -26,7 +26,7 @@ public record StoreMembers(LocalMembers local) {
     LocalStore.done(local.remove(id));
   }
 
-  /** Makes this member a voter, unless it is one. Is refused while it has not caught up. */
+  /** Makes this member a voter, unless it is one. The store refuses until the member has caught up. */
   public void promoteSelf() {
     if (list().stream().noneMatch(member -> member.id() == local.selfId() && !member.learner())) {
       LocalStore.done(local.promote(local.selfId()));

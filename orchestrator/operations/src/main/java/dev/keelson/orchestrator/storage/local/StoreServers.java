@@ -8,9 +8,9 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
 
 /**
- * The servers as the store sees their members. Only the store's leader reports a loss: it is in contact with a
- * majority, so two servers that merely cannot reach each other do not take Leases from each other.
- * Any thread may call it.
+ * Reports lost servers to leader elections, based on the state of their members in the store. Only the store's leader
+ * reports a loss: it is in contact with a majority, so two servers that merely cannot reach each other do not take
+ * Leases from each other. Thread-safe.
  */
 public final class StoreServers implements Servers {
   private final LocalMembers members;

@@ -1,7 +1,7 @@
 /**
  * Storage in the etcd member of the same process, without messages and sockets.
  *
- * <p>Enter at {@link dev.keelson.orchestrator.storage.local.LocalStore}, which has no state.
+ * <p>Start at {@link dev.keelson.orchestrator.storage.local.LocalStore}, whose calls block the caller's thread.
  * {@link dev.keelson.orchestrator.storage.local.StoreFence} and
  * {@link dev.keelson.orchestrator.storage.local.StoreServers} each keep what a leader election needs from the store.
  *
