@@ -201,7 +201,7 @@ final class ApiFlags {
     reservesDnsAddress = reserves;
   }
 
-  /** For flags that are accepted, but have no effect. */
+  /** Returns a warning for each flag that is accepted, but has no effect. */
   List<String> warnings() {
     return Stream.concat(singleSignOn.warning().stream(), audit.warnings()).toList();
   }

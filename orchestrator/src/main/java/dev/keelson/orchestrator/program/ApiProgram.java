@@ -38,7 +38,7 @@ import org.slf4j.LoggerFactory;
 final class ApiProgram {
   private static final Logger LOG = LoggerFactory.getLogger(ApiProgram.class);
 
-  /** A supervisor that sent SIGTERM waits for us. */
+  /** The time limit for closing, because a supervisor that sent SIGTERM waits for the process to exit. */
   private static final Duration STOP_MAX = Duration.ofSeconds(5);
 
   private final ApiFlags flags;
@@ -56,7 +56,7 @@ final class ApiProgram {
     ObjectStore open(Closer closing) throws Exception;
   }
 
-  /** Starts what runs in the server's process. */
+  /** Starts the other components that run in the server's process. */
   @FunctionalInterface
   interface Inside {
     Inside NOTHING = (_, _, _) -> { };
@@ -108,19 +108,19 @@ final class ApiProgram {
     return reason.removed() ? 0 : 1;
   }
 
-  /** Puts rotated keys to use, and renews what the former ones have signed. Any thread. */
+  /** Loads rotated keys, and renews the certificates that the former keys signed. Thread-safe. */
   void reloadKeys() throws IOException {
     var keys = keys();
     opened.join().keys().set(keys);
     opened.join().show(keys);
   }
 
-  /** Makes {@link #run} return. Any thread. */
+  /** Makes {@link #run} return. Thread-safe. */
   void end(Ending reason) {
     ending.complete(reason);
   }
 
-  /** So that the reason for the exit is the last line of the log: background tasks warn when the store is gone. */
+  /** Closes without logging warnings, so that the reason for the exit is the last line of the log. */
   private void closeQuietly() {
     hasEnded = true;
     Logs.errorsOnly();
@@ -142,7 +142,7 @@ final class ApiProgram {
       var admin = CertificateForm.client("kubernetes-admin", List.of("system:masters"), PkiLimits.LIFETIME);
       directory.ensurePersonalKubeconfig(file, server, keys, admin);
       LOG.atInfo().addKeyValue("kubeconfig", file.toAbsolutePath()).log("Kubeconfig for the administrator is ready");
-      // For those who run these programs by themselves.
+      // These kubeconfigs are for users who run the two programs separately.
       for (var program : List.of("controller-manager", "scheduler")) {
         directory.ensureKubeconfig(certDir.resolve(program + ".conf"), server, keys,
             CertificateForm.client("system:kube-" + program, List.of(), PkiLimits.LIFETIME));
@@ -160,7 +160,7 @@ final class ApiProgram {
     return ServingNames.ofApiServer(HostName.read(), addresses);
   }
 
-  /** Where the administrator of this machine connects. */
+  /** Returns the host for the kubeconfigs on this machine. */
   private String host() {
     if (!new InetSocketAddress(flags.bindAddress, 0).getAddress().isAnyLocalAddress()) {
       return flags.bindAddress;
@@ -169,7 +169,7 @@ final class ApiProgram {
         ? InetAddress.getLoopbackAddress().getHostAddress() : flags.advertiseAddress;
   }
 
-  /** Requests end first, so the virtual address, the leases and the store's leadership are handed over after them. */
+  /** The shutdown hook. Drains requests before the virtual address, leases and store leadership are handed over. */
   private void stop() {
     try {
       if (!hasEnded && opened.isDone()) {
@@ -184,7 +184,7 @@ final class ApiProgram {
     }
   }
 
-  /** Whether everything was closed in time. */
+  /** Closes the parts, and returns whether that finished in time. */
   static boolean close(Closer parts) {
     try {
       return Threads.startPlatform("close", parts::close).join(STOP_MAX);

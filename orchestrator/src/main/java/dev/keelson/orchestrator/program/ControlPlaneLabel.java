@@ -20,15 +20,15 @@ import org.slf4j.LoggerFactory;
  * Keeps the control plane label on the Node of this server. The server sets it, because NodeRestriction forbids that to
  * agents. An agent can report any address, but its certificate fixes its name, so the Node must match in both.
  *
- * @param name that the server's Node may have
- * @param addresses of the server
+ * @param name the name of the server's Node, if it has one
+ * @param addresses the server's addresses
  */
 record ControlPlaneLabel(ApiClient client, String name, List<String> addresses) {
   static final String LABEL = "node-role.kubernetes.io/control-plane";
   private static final Logger LOG = LoggerFactory.getLogger(ControlPlaneLabel.class);
   private static final Backoff BACKOFF = new Backoff(Duration.ofMillis(200), Duration.ofMinutes(1));
 
-  /** Closing the result stops it. */
+  /** Starts the worker "control-plane-label", which runs until the result is closed. */
   AutoCloseable start() {
     var key = ObjectKey.of(name);
     var selection = Selection.ofFields("metadata.name=" + name);

@@ -41,7 +41,7 @@ import picocli.CommandLine.Option;
         "keelson controllers --kubeconfig=pki/controller-manager.conf --cluster-signing-cert-file=pki/ca.crt"
             + " --cluster-signing-key-file=pki/ca.key --service-account-private-key-file=pki/sa.key"})
 public final class ControllersCommand implements Callable<Integer> {
-  /** kube-controller-manager's. */
+  /** The default port of kube-controller-manager. */
   private static final int PORT = 10_257;
 
   @Option(names = "--kubeconfig", paramLabel = "FILE", split = ",", required = true,
@@ -100,7 +100,7 @@ public final class ControllersCommand implements Callable<Integer> {
     });
   }
 
-  /** All of them act as the user of the kubeconfig. */
+  /** Makes all controllers act as the user of the kubeconfig. */
   private static Controllers.Accounts everyone(ApiClient client) {
     return new Controllers.Accounts() {
       @Override

@@ -10,7 +10,7 @@ import java.nio.file.Path;
  * @param removed whether the cluster has removed its member, which is not a failure
  */
 record Ending(String sentence, boolean removed) {
-  /** Of a file or port that cannot be used. */
+  /** Describes a start that failed because a file or port cannot be used. */
   static Ending ofFailedStart(Exception refused) {
     var sentence = Causes.of(refused);
     return new Ending(sentence.contains("does not have that address")
@@ -18,7 +18,7 @@ record Ending(String sentence, boolean removed) {
             + " another server's, run \"keelson reset\"" : sentence, false);
   }
 
-  /** Of what a member reports. */
+  /** Describes a failure or removal that the member has reported. */
   static Ending of(String what, Throwable cause, Path dataDirectory) {
     return RunningMember.isRemoval(cause)
         ? new Ending("this server has been permanently removed from the cluster: if the cluster was restored, run"

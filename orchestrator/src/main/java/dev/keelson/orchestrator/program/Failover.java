@@ -53,7 +53,7 @@ final class Failover {
       LOG.warn("--failover=fast has no effect on this server; add {} to --controllers", String.join(",", needed));
       return roster;
     }
-    // Not from the controllers' pool, whose informers would then keep running on a server that no longer leads.
+    // This informer is separate from the controllers' pool, which would otherwise keep running on a former leader.
     var nodes = closing.add(TypedInformer.start(
         new LocalAccounts(peers.server()).program(), Node.TYPE, Selection.ALL, SystemRandom.seeded()));
     var _ = nodes.listen(monitor::nodeChanged); // ends with the informer

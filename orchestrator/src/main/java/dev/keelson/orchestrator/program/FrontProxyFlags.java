@@ -70,7 +70,7 @@ final class FrontProxyFlags {
         Optional.ofNullable(callerAuthorities), Optional.ofNullable(certificate), Optional.ofNullable(key));
   }
 
-  /** Aggregated servers get them, too. */
+  /** Returns the header settings, which are also published to aggregated API servers. */
   ProxyHeaders headers() {
     var usual = ProxyHeaders.USUAL;
     return new ProxyHeaders(given(proxies, callerAuthorities == null ? usual.proxies() : List.of()),
@@ -78,7 +78,7 @@ final class FrontProxyFlags {
         given(extraPrefixes, usual.extraPrefixes()));
   }
 
-  /** Kubernetes' manual has --requestheader-allowed-names="" for any, and every header begins with "". */
+  /** Drops empty names: --requestheader-allowed-names="" means any name, and an empty prefix would match any header. */
   private static List<String> given(List<String> names, List<String> otherwise) {
     var given = names.stream().map(String::strip).filter(name -> !name.isEmpty()).toList();
     return given.isEmpty() ? otherwise : given;

@@ -7,7 +7,7 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The operator's key and certificate, which may be replaced while the server runs. Any thread. */
+/** Supplies the operator's key and certificate, whose files may be replaced while the server runs. Thread-safe. */
 final class IdentityFiles implements Supplier<Identity> {
   private static final Logger LOG = LoggerFactory.getLogger(IdentityFiles.class);
 
@@ -15,14 +15,13 @@ final class IdentityFiles implements Supplier<Identity> {
   private final Path key;
   private volatile Identity current;
 
-  /** Reads them; the error names what is wrong. */
   IdentityFiles(Path certificate, Path key) throws IOException {
     this.certificate = certificate;
     this.key = key;
     this.current = Identity.read(certificate, key);
   }
 
-  /** Reads them again, and keeps the former ones if that fails. */
+  /** Rereads the files, and keeps the previous identity if that fails. */
   @Override
   public Identity get() {
     try {

@@ -10,8 +10,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Checks the certificates daily and when the clock has been set, because those that were issued with a wrong clock are
- * not valid with the right one. The worker "key-renewal" owns all fields.
+ * Checks the certificates daily and when the clock has been set, because certificates issued under a wrong clock may be
+ * invalid once it is corrected. The worker "key-renewal" owns all fields.
  */
 final class KeyRenewal {
   private static final Logger LOG = LoggerFactory.getLogger(KeyRenewal.class);

@@ -35,7 +35,7 @@ import org.slf4j.LoggerFactory;
 final class NatDetector {
   private static final Logger LOG = LoggerFactory.getLogger(NatDetector.class);
   private static final Backoff BACKOFF = new Backoff(Duration.ofSeconds(1), Duration.ofMinutes(5));
-  /** Includes two retransmissions. */
+  /** The timeout of a connection probe, long enough for two retransmissions. */
   private static final Duration PROBE = Duration.ofSeconds(4);
   private static final int PORT_MAX = 65_535;
 
@@ -52,13 +52,13 @@ final class NatDetector {
     this.accepts = accepts;
   }
 
-  /** Closing the result stops it. */
+  /** Starts the worker, which runs until the result is closed. */
   AutoCloseable start() {
     return Workers.SYSTEM.named("nat-detector").cleanUp(queue::close)
         .repeat(Duration.ZERO, () -> queue.take().ifPresent(this::reconcile))::cancel;
   }
 
-  /** Any thread; does not block. */
+  /** Queues a check of the node. Thread-safe; does not block. */
   void tunnelOpened(String node) {
     opened.add(node);
     queue.forget(node);
@@ -101,7 +101,10 @@ final class NatDetector {
     return router.isPresent();
   }
 
-  /** Needs both signs: a proxy or a second interface also changes the source, and a firewall also blocks the port. */
+  /**
+   * Returns the NAT router if the tunnel comes from a foreign address and the node's port is unreachable. Both are
+   * needed: a proxy or a second interface also changes the source, and a firewall also blocks the port.
+   */
   private Optional<InetAddress> router(Node node, List<InetAddress> sources) {
     var own = NodeIps.internal(node);
     int port = node.status().daemonEndpoints().kubeletEndpoint().port();

@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** The service accounts of controllers in a process of their own, each with its own tokens. Any thread. */
+/** Gives each controller of {@code keelson controllers} a client with its own service account. Thread-safe. */
 final class OwnAccounts implements Controllers.Accounts, AutoCloseable {
   private static final String PROGRAM = "kube-controller-manager";
 

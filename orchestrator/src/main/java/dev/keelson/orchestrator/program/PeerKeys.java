@@ -18,16 +18,16 @@ import java.util.Objects;
 import java.util.stream.Stream;
 
 /**
- * Generates certificates for TLS between members, unless the operator has configured some or uses http:// peer URLs.
- * They are where kubeadm has them, in {@code etcd} beside those of the API. Members on other machines need copies of
- * the CA.
+ * Generates certificates for TLS between members, unless the operator has configured some or uses http:// peer URLs. As
+ * with kubeadm, they are in the subdirectory {@code etcd} of the certificate directory. Members on other machines need
+ * copies of the CA.
  */
 record PeerKeys(Path directory) {
   static PeerKeys in(Path certDir) {
     return new PeerKeys(certDir.resolve("etcd"));
   }
 
-  /** As etcd's flags name them, and for a member without peer URLs those it has. */
+  /** Returns defaults for etcd's flags: the generated files, and peer URLs for a member that is given none. */
   Map<String, String> flags(Path dataDirectory) {
     String url = isPlain(dataDirectory) ? "http://localhost:2380" : "https://localhost:2380";
     return Map.of("peer-cert-file", certificate(), "peer-key-file", file("peer.key"),
@@ -35,7 +35,7 @@ record PeerKeys(Path directory) {
         "listen-peer-urls", url, "initial-advertise-peer-urls", url);
   }
 
-  /** Members of earlier releases began without TLS, and a cluster keeps the kind of its URLs. */
+  /** Members of earlier releases began without TLS, and a cluster keeps the scheme of its URLs. */
   private boolean isPlain(Path dataDirectory) {
     var member = dataDirectory.resolve("member");
     boolean isLeftByFailedJoin = Files.exists(member.resolve("lock")) && !NewMember.exists(dataDirectory);

@@ -13,7 +13,7 @@ import picocli.CommandLine.Option;
 
 /** Flags of kube-apiserver that older guides use, and that Kubernetes has removed or deprecated since. */
 final class RemovedApiFlags {
-  /** Admission plugins in those guides that no longer exist, and what has taken their place. */
+  /** Admission plugins in older guides that no longer exist, and what has taken their place. */
   private static final Map<String, String> REMOVED_PLUGINS = Map.of(
       "SecurityContextDeny", "label namespaces with pod-security.kubernetes.io/enforce instead",
       "Initializers", "use admission webhooks instead",

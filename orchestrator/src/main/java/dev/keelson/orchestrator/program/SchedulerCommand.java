@@ -43,7 +43,7 @@ import picocli.CommandLine.Option;
     footer = {"", "Example: keelson scheduler --kubeconfig=/var/lib/keelson/pki/scheduler.conf"})
 public final class SchedulerCommand implements Callable<Integer> {
   private static final Logger LOG = LoggerFactory.getLogger(SchedulerCommand.class);
-  /** kube-scheduler's. */
+  /** The default port of kube-scheduler. */
   private static final int PORT = 10_259;
 
   @Option(names = "--kubeconfig", paramLabel = "FILE", split = ",",

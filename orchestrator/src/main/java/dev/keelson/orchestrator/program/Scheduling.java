@@ -43,7 +43,7 @@ final class Scheduling {
     return Election.start(client, candidate, clock, () -> run(takeover.guard(client)));
   }
 
-  /** Schedules now. */
+  /** Starts the scheduler without a leader election. */
   AutoCloseable run() {
     return run(client);
   }

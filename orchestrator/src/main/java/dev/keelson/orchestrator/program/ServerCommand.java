@@ -65,7 +65,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 import picocli.CommandLine.Unmatched;
 
-/** {@code keelson server}: a member of the store and the API server, in one process. */
+/** {@code keelson server}: a member of the store and the API server, in one process. The main thread starts them. */
 @Command(
     name = "server",
     mixinStandardHelpOptions = true,
@@ -163,7 +163,7 @@ public final class ServerCommand implements Callable<Integer> {
     }
   }
 
-  /** Once the store is open, it is the cluster's. */
+  /** Parses {@code --api-virtual-address}. Once the store is open, the flag has the cluster's value. */
   private Optional<InetAddress> virtualAddress() {
     return virtualAddress.isEmpty() ? Optional.empty() : Optional.of(IpSyntax.parse(virtualAddress).orElseThrow(() ->
         new UserError("--api-virtual-address=" + virtualAddress + " is not an IP address: give a free address of the"
@@ -174,7 +174,7 @@ public final class ServerCommand implements Callable<Integer> {
     return virtualAddress().map(address -> VirtualApiAddress.checked(address, flags, controllerFlags));
   }
 
-  /** For {@code keelson init} and {@code join}, which report a mistake before they install anything. */
+  /** Checks the single sign-on flags, so that {@code keelson init} and {@code join} fail before installing anything. */
   public void checkSingleSignOn() throws IOException {
     var _ = flags.singleSignOn.settings(
         flags.serviceAccountIssuer, flags.authorizationModes, flags.authorizationPolicyFile);
@@ -210,7 +210,7 @@ public final class ServerCommand implements Callable<Integer> {
     }
     var started = new CompletableFuture<ServerStart.Started>();
     var program = new ApiProgram(flags, certDir, listeners(settings), (server, keys, closing) -> {
-      // Controllers and scheduler report their wrong flags first: a server that is promoted must stay.
+      // Start the controllers and scheduler first: their flags must be checked before this member is promoted.
       var virtual = checkedVirtualAddress();
       var servers = StoreServers.of(started.join().member().members());
       startInside(identity, server, new ServerPeers(server, started.join().member().members(), servers), closing,
@@ -266,7 +266,7 @@ public final class ServerCommand implements Callable<Integer> {
     return new ScheduledBackups(backups, files, settings.member().name(), SystemTime.CLOCK);
   }
 
-  /** All that the member listens on. */
+  /** Returns all addresses on which the member listens. */
   private static List<InetSocketAddress> listeners(Settings settings) {
     return Stream.of(settings.client().places(), settings.client().metricsPlaces(), settings.member().peerPlaces())
         .flatMap(List::stream).map(TcpAddress::address).toList();
@@ -278,7 +278,7 @@ public final class ServerCommand implements Callable<Integer> {
     var roster = failover.start(new ControllerRoster(controllers), peers, closing);
     var accounts = new LocalAccounts(server);
     var informers = new InformerPool(accounts.program(), SystemRandom.seeded());
-    // With none, it would lead and do nothing, while those of another process wait.
+    // Without controllers, this server would hold the Lease and block the controllers of another process.
     if (!roster.wanted().isEmpty()) {
       closing.add(new Controllers(accounts, informers, roster, SystemTime.CLOCK, SystemRandom.seeded(), server.work())
           .elect(identity, takeover.apply(Controllers.LEASE)));

@@ -28,7 +28,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentSkipListMap;
 import picocli.CommandLine.Model.CommandSpec;
 
-/** Connects the rotation of keys and the warnings of expiry to a {@code keelson server}. */
+/** Adds key rotation and certificate expiry warnings to a {@code keelson server}. */
 record ServerKeys(CommandSpec command, Settings settings, Path certDir) {
   private static final Duration ANSWER_MAX = Duration.ofSeconds(3);
 
@@ -50,7 +50,7 @@ record ServerKeys(CommandSpec command, Settings settings, Path certDir) {
     }
   }
 
-  /** Asks all at once, so that members that are down cost one wait. */
+  /** Queries the other members in parallel, so that members that are down cost only one timeout. */
   private static Map<String, ObjectNode> reports(RunningMember member) {
     var reports = new ConcurrentSkipListMap<String, ObjectNode>();
     new StoreMembers(member.members()).list().stream().filter(other -> other.id() != member.members().selfId())

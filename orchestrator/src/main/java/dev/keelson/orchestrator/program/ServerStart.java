@@ -49,9 +49,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The start of {@code keelson server}, in order: join, keys, member, checks against the cluster, and, when the API is
- * served, promotion. A learner is promoted last, so that a server that cannot start never costs the cluster its quorum.
- * One thread.
+ * Starts {@code keelson server} in this order: joins, prepares the keys, starts the member, checks it against the
+ * cluster and, once the API is served, promotes it. A learner is promoted last, so that a server that cannot start
+ * never costs the cluster its quorum. The main thread runs it.
  */
 final class ServerStart {
   private static final Logger LOG = LoggerFactory.getLogger(ServerStart.class);
@@ -75,7 +75,7 @@ final class ServerStart {
   /**
    * A member with a leader.
    *
-   * @param store without decryption
+   * @param store the raw store, without decryption
    * @param ended completes when the member cannot go on
    */
   record Started(RunningMember member, ObjectStore store, KeyHandover handover, ServerEncryption encryption,
@@ -143,7 +143,7 @@ final class ServerStart {
     while (true) {
       join.joinIfNew(keyCheck.usesPeerKeys(), options.shared().given());
       keyCheck.beforeStart();
-      // Before there is a quorum, so that the operator can copy them to the servers that will make one.
+      // Create the keys before there is a quorum, so that the operator can copy them to the servers that will form it.
       new PkiDirectory(certDir, new Issuer(SystemTime.CLOCK, new SecureRandom()), SystemTime.CLOCK)
           .ensureShared(options.api().keys());
       // Also before there is a leader: the peers reject a certificate that was issued with a wrong clock.
@@ -176,7 +176,7 @@ final class ServerStart {
     }
   }
 
-  /** The join itself uses only the API's port, so a firewall in front of the peer port shows here. */
+  /** Waits for a leader. A joining server logs a hint, because a blocked peer port shows only now, after the join. */
   private void awaitLeader(CompletableFuture<?> outcome) throws IOException {
     boolean isJoining = join.awaitsPromotion();
     while (isJoining && !outcome.isDone()) {
@@ -189,7 +189,7 @@ final class ServerStart {
     outcome.join();
   }
 
-  /** The server of a full store has to start, so that objects can be deleted. */
+  /** Tolerates a full store: its server has to start, so that objects can be deleted. */
   private void checkKeys(Started started) throws IOException {
     try {
       if (options.replacesKeys()) {
@@ -258,7 +258,7 @@ final class ServerStart {
         .forEach(name -> closing.add(new ControlPlaneLabel(server.client(User.SERVER), name, addresses).start()));
   }
 
-  /** Like the wait for a quorum, this has no limit: the store may be electing a leader. */
+  /** Retries a step without a time limit, like the wait for a quorum, because the store may be electing a leader. */
   private static void retry(Started started, String what, Step step) throws IOException, InterruptedException {
     var reported = new AtomicReference<>("");
     var _ = Wait.forever().every(PAUSE).until(() -> {

@@ -6,9 +6,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** How an API server stops. */
+/** The flags for the shutdown of an API server. */
 final class ShutdownFlags {
-  /** With the rest of the shutdown, less than the 90 s after which systemd kills a service. */
+  /** Keeps the whole shutdown below the 90 s after which systemd kills a service. */
   private static final Duration DELAY_MAX = Duration.ofSeconds(70);
 
   @Option(names = "--shutdown-delay-duration", paramLabel = "DURATION", converter = Delay.class,

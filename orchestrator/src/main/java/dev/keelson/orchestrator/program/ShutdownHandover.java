@@ -16,8 +16,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Gives this server's roles to another one when its Node announces a shutdown. systemd stops the server only after the
- * pods, and the power may not last that long. Owned by the thread of the informer.
+ * Hands the store's leadership and this server's Leases to another server when its Node announces a shutdown. systemd
+ * stops the server only after the pods, and the power may not last that long. Only the informer's thread calls it.
  */
 final class ShutdownHandover {
   private static final Logger LOG = LoggerFactory.getLogger(ShutdownHandover.class);
@@ -53,7 +53,7 @@ final class ShutdownHandover {
     servers.leaveTo(successors);
   }
 
-  /** The voters whose machines stay; none unless this server's is shutting down. A witness has no server's Node. */
+  /** Returns the voters with a Ready server Node, so never a witness; none unless this machine is shutting down. */
   static List<Long> successors(long self, List<LocalMember> members, Collection<Node> nodes) {
     boolean leaves =
         members.stream().anyMatch(member -> member.id() == self && hasNode(member, nodes, Machines::isShuttingDown));

@@ -142,7 +142,7 @@ final class SingleSignOnFlags {
         issuer(ownIssuer), file(authenticationConfig), tokenWebhook(), file(authorizationConfig), accessWebhook());
   }
 
-  /** Not a refusal: kube-apiserver starts with such flags. */
+  /** Returns a warning instead of an error, because kube-apiserver starts with such flags. */
   Optional<String> warning() {
     return groupsPrefix.isEmpty() || !groupsClaim.isEmpty() ? Optional.empty()
         : Optional.of("--oidc-groups-prefix has no effect without --oidc-groups-claim: set that too, or remove it");

@@ -12,14 +12,14 @@ import java.util.Optional;
 
 /**
  * Warns when the store can be reached without authentication. The store does not know the permissions of Kubernetes, so
- * whoever can use its etcd API can read and change every object, including Secrets and roles.
+ * any client of its etcd API can read and change every object, including Secrets and roles.
  */
 record StoreExposure(Settings settings) {
   /** The objects, their history, and the key through which API servers agree on what to compact. */
   private static final List<String> KUBERNETES_KEYS = List.of("/registry/", HistoryKey.ROOT, "compact_rev_key");
 
   /**
-   * What only administrators of this machine can use through plain client URLs.
+   * Returns the keys and operations that, on plain client URLs, only administrators of this machine may use.
    *
    * @param accepted whether the operator has opened these URLs completely
    */

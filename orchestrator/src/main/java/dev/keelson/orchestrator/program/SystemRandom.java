@@ -16,12 +16,12 @@ final class SystemRandom {
     return new SplittableRandom(SOURCE.nextLong());
   }
 
-  /** What a candidate is known by in an election: no other process has it. */
+  /** Returns a unique identity for a candidate in a leader election. */
   static String identity() throws IOException {
     return HostName.read() + "_" + unique();
   }
 
-  /** The same for a member of the store, of which a host may have several: so that people see which one leads. */
+  /** Returns an identity that also shows the member's name, because a host may run several members. */
   static String identity(String member) throws IOException {
     return HostName.read() + "_" + member + "_" + unique();
   }

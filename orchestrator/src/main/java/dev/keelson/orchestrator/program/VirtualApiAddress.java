@@ -12,7 +12,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.ServiceLoader;
 
-/** A server's part in {@code --api-virtual-address}. */
+/** Checks {@code --api-virtual-address}, and competes with the other servers for holding it. */
 final class VirtualApiAddress {
   private final String address;
   private final String own;

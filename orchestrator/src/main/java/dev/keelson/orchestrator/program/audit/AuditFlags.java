@@ -36,7 +36,7 @@ public final class AuditFlags {
     return policy == null ? AuditSettings.NONE : new AuditSettings(Optional.of(AuditPolicy.read(policy)), destinations);
   }
 
-  /** For flags that are accepted, but have no effect. */
+  /** Returns a warning for each flag that is accepted, but has no effect. */
   public Stream<String> warnings() {
     return Stream.concat(log.warning().stream(), webhook.warning().stream());
   }

@@ -48,7 +48,7 @@ record SinkChecks(String prefix) {
         "batch-* have no effect in a blocking mode: remove them, or set " + prefix + "mode=batch");
   }
 
-  /** Not a refusal: kube-apiserver starts with such flags. */
+  /** Returns a warning instead of an error, because kube-apiserver starts with such flags. */
   Optional<String> warning(Throttling given, Throttling usual) {
     return given.enabled() || (given.qps() == usual.qps() && given.burst() == usual.burst()) ? Optional.empty()
         : Optional.of(prefix + "batch-throttle-qps and -burst have no effect unless " + prefix

@@ -1,7 +1,7 @@
 /**
  * kube-apiserver's {@code --audit-*} flags.
  *
- * <p>Enter at {@link dev.keelson.orchestrator.program.audit.AuditFlags}. They are read once, at the start.
+ * <p>Start at {@link dev.keelson.orchestrator.program.audit.AuditFlags}. The main thread reads the flags at startup.
  *
  * <p>Must not know: the other flags, the store.
  */

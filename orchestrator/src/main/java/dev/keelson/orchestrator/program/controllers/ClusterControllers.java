@@ -69,7 +69,7 @@ final class ClusterControllers {
     return all;
   }
 
-  /** What keeps the cluster's own order, in alphabetical order. */
+  /** Returns the controllers that need no settings, apart from those for nodes, in alphabetical order. */
   private static List<Entry> ofTheCluster() {
     return List.of(
         new Entry("bootstrap-signer", "bootstrap-signer", ClusterInfoController::new),
@@ -130,7 +130,7 @@ final class ClusterControllers {
   }
 
   private static TokenSigner signer(Supplier<TokenKeys> keys, ControllerContext context) {
-    // Such tokens name neither issuer nor audiences, and have no names of their own.
+    // Such tokens have no issuer, audiences or token ID.
     var issuer = new TokenIssuer("", List.of(), keys, context.clock(), () -> "");
     return (namespace, account, uid, secret) ->
         issuer.issueForSecret(new ServiceAccount(namespace, account), uid, secret);

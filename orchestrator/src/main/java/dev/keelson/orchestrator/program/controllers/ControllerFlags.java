@@ -52,11 +52,11 @@ public final class ControllerFlags {
   SigningFlags signing = new SigningFlags();
 
   /**
-   * Reads them all.
+   * Checks the flags, and converts them to settings.
    *
-   * @param usualKeys for those that no flag names
-   * @param serviceRanges that no node gets a part of, as CIDRs; empty if they are not known
-   * @throws IOException that says what is wrong with the ranges of {@code --cluster-cidr} or with a file
+   * @param usualKeys the keys to use where no flag names a file
+   * @param serviceRanges the Service CIDRs, which are never allocated to nodes; empty if they are not known
+   * @throws IOException if {@code --cluster-cidr} or a file is invalid
    */
   public ControllerSettings settings(ControllerKeys usualKeys, String serviceRanges) throws IOException {
     var settings = new ControllerSettings(
@@ -75,7 +75,7 @@ public final class ControllerFlags {
     return settings;
   }
 
-  /** A disabled load balancer has a pool without addresses, so that its controller takes back those it has given. */
+  /** A disabled load balancer gets an empty pool, so that its controller releases the addresses it has assigned. */
   private Optional<AddressPool> pool() {
     if (!network.has(OptionalPart.LOAD_BALANCER)) {
       return Optional.of(AddressPool.parse(List.of()));

@@ -10,24 +10,24 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * With what controllers sign, and what they publish. Those whose key is missing do not run.
+ * The keys that controllers sign with, and the CAs that they publish. A controller whose key is missing does not run.
  *
- * @param rootAuthorities by which clients know the API servers; empty if that is not known
- * @param tokens for tokens in Secrets
- * @param signer for certificate requests
- * @param signedFor how long a signed certificate is valid at most
+ * @param rootAuthorities the CAs with which clients verify the API servers; empty if they are not known
+ * @param tokens the keys for tokens in Secrets
+ * @param signer the CA for CertificateSigningRequests
+ * @param signedFor the maximum validity of a signed certificate
  */
 public record ControllerKeys(Supplier<List<X509Certificate>> rootAuthorities, Optional<Supplier<TokenKeys>> tokens,
     Optional<Supplier<Identity>> signer, Duration signedFor) {
   /** kube-controller-manager's --cluster-signing-duration. */
   static final Duration SIGNED_FOR = Duration.ofDays(365);
 
-  /** Nothing to sign with. */
+  /** Returns the CAs to publish, without any signing keys. */
   public static ControllerKeys none(List<X509Certificate> rootAuthorities) {
     return new ControllerKeys(() -> rootAuthorities, Optional.empty(), Optional.empty(), SIGNED_FOR);
   }
 
-  /** Those of an API server in the same process, which a rotation replaces. */
+  /** Returns the keys of an API server in the same process. They follow its key rotations. */
   public static ControllerKeys of(Supplier<ClusterKeys> keys) {
     return new ControllerKeys(() -> keys.get().rootAuthorities(), Optional.of(() -> keys.get().tokens()),
         keys.get().signer().map(_ -> () -> keys.get().signer().orElseThrow()), SIGNED_FOR);

@@ -16,7 +16,7 @@ final class ControllerNames {
 
   private static final String ENDING = "-controller";
 
-  /** As the roster has them. */
+  /** The names as {@link ControllerRoster} spells them. */
   private static final Set<String> NAMES = Set.of("bootstrap-signer", "certificatesigningrequest-approving",
       "certificatesigningrequest-cleaner", "certificatesigningrequest-signing", "cronjob", "daemonset", "deployment",
       "disruption", "disruption-leftovers", "endpoints", "endpointslice", "endpointslice-mirroring", "ephemeral-volume",
@@ -30,7 +30,7 @@ final class ControllerNames {
       "ttl-after-finished", "service-cidr", "volumeattributesclass-protection", "node-shutdown",
       "rebalance");
 
-  /** Kubernetes has them. Here the API server does their work, or nobody does. */
+  /** Controllers of Kubernetes whose work is done by the API server here, or is not implemented. */
   private static final Set<String> ELSEWHERE = Set.of("cloud-node-lifecycle", "clusterrole-aggregation",
       "legacy-serviceaccount-token-cleaner", "node-route", "selinux-warning", "storage-version-migrator",
       "storageversion-garbage-collector", "validatingadmissionpolicy-status");
@@ -61,10 +61,10 @@ final class ControllerNames {
   private ControllerNames() {}
 
   /**
-   * Converts the list to the roster's names. The log warns of one that nobody knows, and the start goes on: a typing
-   * error must not keep a member of the store from its cluster.
+   * Converts the list to the roster's names. An unknown name only logs a warning, because a typo must not keep a member
+   * of the store from starting.
    *
-   * @param items names, each with a minus before it or not, and stars
+   * @param items values of the form {@code NAME}, {@code -NAME} or {@code *}
    */
   static List<String> read(List<String> items) {
     var names = new ArrayList<String>();

@@ -24,11 +24,11 @@ public final class ControllerRoster {
   private final List<Entry> added;
 
   /**
-   * A controller before it is made.
+   * Describes a controller, and how to create it.
    *
-   * @param name as {@code --controllers} has it
-   * @param account empty for the program itself
-   * @param source as it signs its events
+   * @param name its name in {@code --controllers}
+   * @param account its service account; empty to act as the program's own user
+   * @param source the source component of its events
    */
   public record Entry(String name, String account, String source, Function<ControllerContext, Controller> make) {
     static final String PROGRAM = "";
@@ -47,18 +47,18 @@ public final class ControllerRoster {
     this.added = added;
   }
 
-  /** With a controller that needs other parts of a server. */
+  /** Returns a roster with one more controller, such as one that needs other parts of a server. */
   public ControllerRoster with(Entry entry) {
     return new ControllerRoster(settings, Stream.concat(added.stream(), Stream.of(entry)).toList());
   }
 
-  /** Those that the operator wants. */
+  /** Returns the controllers that {@code --controllers} enables. */
   public List<Entry> wanted() {
     return Stream.of(all(), ClusterControllers.of(settings), added).flatMap(List::stream)
         .filter(entry -> settings.wants(entry.name())).toList();
   }
 
-  /** In alphabetical order. */
+  /** Returns the workload controllers, in alphabetical order. */
   private List<Entry> all() {
     return List.of(
         new Entry("cronjob", "cronjob-controller", CronJobController::new),

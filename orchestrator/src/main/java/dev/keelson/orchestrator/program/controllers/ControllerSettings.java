@@ -12,7 +12,7 @@ import java.util.Optional;
  * @param clusterCidr addresses of pods, of which each node gets a part; empty for none
  * @param serviceRanges addresses of services, which no node gets; empty if they are not known
  * @param balancers addresses for services of type LoadBalancer; empty for none
- * @param network what the agents of all nodes are told
+ * @param network the network settings for the agents of all nodes
  * @param keys what signs certificates and tokens
  * @param forceDetach whether volumes are detached from nodes that are not ready, after a timeout
  */

@@ -53,7 +53,7 @@ public final class Controllers {
     return Election.start(accounts.program(), candidate, clock, () -> run(takeover));
   }
 
-  /** Runs them now: all, or none when one of them cannot start. */
+  /** Starts the controllers without a leader election. If one cannot start, none keeps running. */
   public AutoCloseable run() {
     return run(Takeover.onExpiry());
   }
@@ -64,7 +64,7 @@ public final class Controllers {
       start(parts, takeover);
       return parts;
     } catch (RuntimeException broken) {
-      // An election tries again soon. Those that run already would do everything twice then.
+      // The election retries soon, and would then run the controllers that have started a second time.
       parts.close();
       throw broken;
     }
@@ -76,7 +76,7 @@ public final class Controllers {
       boolean itself = entry.account().equals(Entry.PROGRAM);
       var client = takeover.guard(itself ? accounts.program() : accounts.account(entry.account()));
       var source = new EventSource(entry.source(), "");
-      // Each waits for what it follows itself: others follow kinds that cannot be listed, as their webhook is gone.
+      // Each controller waits only for its own informers: another's may never sync, if a conversion webhook is gone.
       var followed = parts.add(informers.open());
       var context = new ControllerContext(client, followed, events.recorder(source), clock, random.split());
       parts.add(ControlLoop.start(entry.make().apply(context), followed, clock, metrics));

@@ -28,7 +28,7 @@ public final class ControllersConfiguration {
     return page;
   }
 
-  /** As both programs show it. */
+  /** Returns the leader election settings, as both the controllers and the scheduler show them. */
   public static ObjectNode election(boolean elects, ObjectKey lease) {
     var times = ElectionTimes.USUAL;
     return JsonNodeFactory.instance.objectNode().put("LeaderElect", elects)

@@ -37,7 +37,7 @@ final class NetworkFlags {
     return !disabled.contains(part.text());
   }
 
-  /** Gives each part one name, because servers compare the texts. An empty flag removes an inherited list. */
+  /** Normalizes a part's name, because servers compare the texts. An empty flag removes an inherited list. */
   static final class PartConverter implements ITypeConverter<String> {
     @Override
     public String convert(String text) {

@@ -36,7 +36,6 @@ final class SigningFlags {
           + " cluster's CA for keelson server).")
   @Nullable Path rootAuthority;
 
-  /** @param usual the defaults */
   ControllerKeys keys(ControllerKeys usual) throws IOException {
     return new ControllerKeys(
         rootAuthority == null ? usual.rootAuthorities() : fixed(Certificates.read(rootAuthority)),
@@ -60,7 +59,7 @@ final class SigningFlags {
         ? Optional.of(Identity.read(certificate.get(), key.get())) : Optional.empty();
   }
 
-  /** Where others sign, kubeadm gives both flags without a file. */
+  /** Treats an empty path as unset: kubeadm passes both flags empty when the CA is external. */
   private static Optional<Path> named(@Nullable Path file) {
     return Optional.ofNullable(file).filter(path -> !path.toString().isEmpty());
   }

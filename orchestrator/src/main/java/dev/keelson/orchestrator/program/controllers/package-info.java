@@ -1,8 +1,8 @@
 /**
- * Which controllers a program runs, with which flags, keys and accounts.
+ * Selects and starts the controllers of a program, with their flags, keys and service accounts.
  *
- * <p>Enter at {@link dev.keelson.orchestrator.program.controllers.Controllers}. No state but what runs while this
- * program leads.
+ * <p>Start at {@link dev.keelson.orchestrator.program.controllers.Controllers}. The leader election's thread starts and
+ * stops them, and each controller runs on its own workers.
  *
  * <p>Must not know: the commands that use it, or how a controller works inside.
  */

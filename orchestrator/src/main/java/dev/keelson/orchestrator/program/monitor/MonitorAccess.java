@@ -18,7 +18,7 @@ import java.util.concurrent.Executor;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Shows pages to those who may see them, as the API server says. Each request has a thread of its own. */
+/** Authenticates and authorizes requests for the monitoring pages through the API server, each on its own thread. */
 final class MonitorAccess implements HttpHandler {
   private static final Logger LOG = LoggerFactory.getLogger(MonitorAccess.class);
 
@@ -34,7 +34,7 @@ final class MonitorAccess implements HttpHandler {
     this.threads = threads;
   }
 
-  /** Health must be known when no API server answers, too. */
+  /** Health endpoints need no authorization, because they must work while the API server is down. */
   @Override
   public void handle(HttpCall call) {
     if (MonitorPages.isOpen(call.path())) {

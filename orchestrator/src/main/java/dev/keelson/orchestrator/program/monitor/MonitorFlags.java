@@ -84,8 +84,8 @@ public final class MonitorFlags {
   /**
    * Opens the configured ports.
    *
-   * @param usualPort of this kind of program, for TLS
-   * @param client for token and access reviews
+   * @param usualPort the program's default HTTPS port
+   * @param client the client for token and access reviews
    */
   public void open(int usualPort, MonitorPages pages, ApiClient client, InstantSource clock, RandomGenerator random,
       Closer parts) throws IOException {
@@ -152,7 +152,7 @@ public final class MonitorFlags {
     return HttpServer.open(places, List.of(), handler, HttpServerLimits.DEFAULT, CallMetrics.NONE, Runnable::run);
   }
 
-  /** Without a configured one it is self-signed, as that of Kubernetes' programs. */
+  /** Returns the configured serving certificate, or else a self-signed one, as Kubernetes' programs do. */
   private Identity identity(InstantSource clock) throws IOException {
     if ((certificate == null) != (key == null)) {
       throw new IOException("--tls-cert-file and --tls-private-key-file must be specified together");

@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
-/** Health, metrics and configuration of a program. Any thread. */
+/** Serves the health, metrics and configuration of a program. Thread-safe. */
 public final class MonitorPages {
   private static final String TEXT = "text/plain; charset=utf-8";
   private static final Set<String> HEALTH = Set.of("/healthz", "/livez", "/readyz");
@@ -34,7 +34,7 @@ public final class MonitorPages {
     return HEALTH.contains(path);
   }
 
-  /** Answers health and metrics. */
+  /** Serves only health and metrics, for clients without credentials. */
   void answerAnyone(HttpCall call) {
     if (isOpen(call.path())) {
       call.respond(200, TEXT, text("ok"));
@@ -45,7 +45,7 @@ public final class MonitorPages {
     }
   }
 
-  /** For clients that have permission. */
+  /** Serves all pages, for authorized clients. */
   void answer(HttpCall call) {
     var accept = call.header("accept").orElse("");
     switch (call.path()) {

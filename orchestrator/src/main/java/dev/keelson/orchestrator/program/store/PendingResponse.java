@@ -9,8 +9,8 @@ import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 
 /**
- * Keeps the thread of a request until the member's response begins, so that the timeout, flow control and the audit
- * event cover that time. A watch continues without the thread, so it has no timeout and holds no seat.
+ * Blocks a request's thread until the member's response begins, so that the timeout, flow control and the audit event
+ * cover that time. A watch continues without the thread, so it has no timeout and holds no seat.
  */
 final class PendingResponse implements Responder {
   private final ApiCall call;
@@ -20,7 +20,7 @@ final class PendingResponse implements Responder {
     this.call = call;
   }
 
-  /** The request's thread sends it, because audit sinks and compression may block. */
+  /** Hands the response to the request's thread, because audit sinks and compression may block. */
   @Override
   public void respond(int status, String contentType, byte[] body) {
     lastStep.add(() -> call.replyBytes(status, contentType, body));
@@ -37,7 +37,7 @@ final class PendingResponse implements Responder {
     }
   }
 
-  /** On the thread of the request. */
+  /** Blocks the request's thread until the response begins, and sends it if it is complete. */
   void await() {
     try {
       lastStep.take().run();
