@@ -19,7 +19,7 @@ final class UsageMistakes {
   private static final String ETCD_HELP = ". See 'etcd --help'.";
   private static final Pattern UNDEFINED = Pattern.compile("flag provided but not defined: (\\S+)");
   /** Server flags that users may mistakenly give to an agent. */
-  private static final List<String> OF_THE_CLUSTER =
+  private static final List<String> SERVER_ONLY_FLAGS =
       List.of("--pod-network", "--disable-network-policy", "--disable-kube-proxy", "--disable");
 
   private UsageMistakes() {}
@@ -72,7 +72,7 @@ final class UsageMistakes {
     if (word.matches("--?flannel-backend") && known.contains("--pod-network")) { // a k3s flag
       return " (did you mean --pod-network?)";
     }
-    if (OF_THE_CLUSTER.contains(word)) {
+    if (SERVER_ONLY_FLAGS.contains(word)) {
       return " (the servers set it for all nodes)";
     }
     return Spelling.nearest(word, known).map(meant -> " (did you mean " + meant + "?)").orElse("");

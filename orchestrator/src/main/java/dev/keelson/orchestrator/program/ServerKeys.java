@@ -30,7 +30,7 @@ import picocli.CommandLine.Model.CommandSpec;
 
 /** Adds key rotation and certificate expiry warnings to a {@code keelson server}. */
 record ServerKeys(CommandSpec command, Settings settings, Path certDir) {
-  private static final Duration ANSWER_MAX = Duration.ofSeconds(3);
+  private static final Duration RESPONSE_MAX = Duration.ofSeconds(3);
 
   void addTo(ApiServer server, String url, ServerStart.Started started, Closer closing) {
     var client = server.client(User.SERVER);
@@ -56,7 +56,7 @@ record ServerKeys(CommandSpec command, Settings settings, Path certDir) {
     new StoreMembers(member.members()).list().stream().filter(other -> other.id() != member.members().selfId())
         .map(other -> CompletableFuture.runAsync(() -> {
           try {
-            reports.put(other.name(), member.reports().of(other, ANSWER_MAX));
+            reports.put(other.name(), member.reports().of(other, RESPONSE_MAX));
           } catch (IOException down) {
             // It has no report.
           }

@@ -53,7 +53,7 @@ final class ClusterControllers {
   private ClusterControllers() {}
 
   static List<Entry> of(ControllerSettings settings) {
-    var all = new ArrayList<>(ofTheCluster());
+    var all = new ArrayList<>(withoutSettings());
     all.addAll(ofNodes());
     all.add(new Entry("persistentvolume-attach-detach", "attachdetach-controller",
         context -> new AttachDetachController(context, settings.forceDetach())));
@@ -70,7 +70,7 @@ final class ClusterControllers {
   }
 
   /** Returns the controllers that need no settings, apart from those for nodes, in alphabetical order. */
-  private static List<Entry> ofTheCluster() {
+  private static List<Entry> withoutSettings() {
     return List.of(
         new Entry("bootstrap-signer", "bootstrap-signer", ClusterInfoController::new),
         new Entry("certificatesigningrequest-approving", "certificate-controller", ApprovalController::new),

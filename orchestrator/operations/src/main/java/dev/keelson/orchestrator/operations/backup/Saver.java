@@ -37,11 +37,11 @@ import java.util.stream.Stream;
  */
 public final class Saver {
   /** How long the store's backup waits for volumes. */
-  static final Duration PATIENCE = Duration.ofMinutes(10);
+  static final Duration INTERIM_AFTER = Duration.ofMinutes(10);
 
   private final StoreWriter writer;
   private final Optional<VolumeBackups> volumes;
-  private final Duration patience;
+  private final Duration interimAfter;
   private final BackupState state;
   private final BackupLocks locks;
 
@@ -64,20 +64,20 @@ public final class Saver {
 
   /** Creates a saver that skips volumes. If any are chosen, its backups do not count as good. */
   public Saver(ServerFiles files, Source source, DiskSpace space, InstantSource clock, Consumer<String> progress) {
-    this(new StoreWriter(files, source, space, clock, progress), Optional.empty(), PATIENCE);
+    this(new StoreWriter(files, source, space, clock, progress), Optional.empty(), INTERIM_AFTER);
   }
 
-  private Saver(StoreWriter writer, Optional<VolumeBackups> volumes, Duration patience) {
+  private Saver(StoreWriter writer, Optional<VolumeBackups> volumes, Duration interimAfter) {
     this.writer = writer;
     this.volumes = volumes;
-    this.patience = patience;
+    this.interimAfter = interimAfter;
     this.state = new BackupState(writer.files().dataDirectory());
     this.locks = new BackupLocks(state);
   }
 
   /** Returns a saver that also backs up the chosen volumes. */
   public Saver with(VolumeBackups backups) {
-    return with(backups, PATIENCE);
+    return with(backups, INTERIM_AFTER);
   }
 
   Saver with(VolumeBackups backups, Duration wait) {
@@ -91,7 +91,7 @@ public final class Saver {
 
   /** Takes the lock; empty if another backup holds it longer than the store's backup may wait. */
   Optional<Closeable> tryLock() throws IOException, InterruptedException {
-    return locks.take(volumes.isPresent(), patience);
+    return locks.take(volumes.isPresent(), interimAfter);
   }
 
   /**
@@ -168,9 +168,9 @@ public final class Saver {
   }
 
   private Optional<String> copy(BackupFlags targets, String owner, Moment since, Duration interval,
-      Meanwhile.Task interim) throws IOException, InterruptedException {
+      VolumeWait.Task interim) throws IOException, InterruptedException {
     var round = new VolumeBackups.Round(owner, state.attempt(), since);
-    var lacking = Meanwhile.beforeBackup(locks, patience, interval, interim)
+    var lacking = VolumeWait.beforeBackup(locks, interimAfter, interval, interim)
         .await(() -> volumes.orElseThrow().copy(targets.volumes().orElseThrow(), round));
     if (lacking.isEmpty()) {
       state.endAttempt();
@@ -317,8 +317,8 @@ public final class Saver {
         .await(() -> volumes.orElseThrow().prune(order.targets().volumes().orElseThrow(), series.get(), checked));
   }
 
-  private Meanwhile afterBackup(Order order, Manifest own) {
-    return Meanwhile.afterBackup(locks, order.interval(),
+  private VolumeWait afterBackup(Order order, Manifest own) {
+    return VolumeWait.afterBackup(locks, order.interval(),
         () -> saveInterim(order.targets(), Instant.ofEpochSecond(own.volumesSince())));
   }
 

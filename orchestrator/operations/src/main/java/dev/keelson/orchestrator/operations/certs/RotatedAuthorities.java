@@ -71,13 +71,13 @@ record RotatedAuthorities(ApiClient client, Supplier<ClusterKeys> keys, String u
     }
     var authentication = client.find(ConfigMap.TYPE, AUTHENTICATION);
     if (authentication.isPresent()) {
-      tellAggregatedServers(authentication.get(), now, stage);
+      updateAggregationTrust(authentication.get(), now, stage);
     }
     return List.of();
   }
 
   /** Updates the CAs that aggregated API servers trust. Keeps the operator's CAs that other servers have added. */
-  private void tellAggregatedServers(ConfigMap map, ClusterKeys now, KeyRotation.Stage stage) throws IOException {
+  private void updateAggregationTrust(ConfigMap map, ClusterKeys now, KeyRotation.Stage stage) throws IOException {
     var kept = Certificates.parse(map.data().getOrZero(PROXIES), AUTHENTICATION.name()).stream()
         .filter(each -> stage != KeyRotation.Stage.NONE
             || !each.getSubjectX500Principal().getName().matches("CN=front-proxy-ca(@\\d+)?"));

@@ -61,11 +61,11 @@ final class DiagnosisRuns implements AutoCloseable {
   }
 
   /**
-   * Returns a diagnosis. After {@code patience}, returns the previous result; the run continues for a later request.
+   * Returns a diagnosis. After {@code timeout}, returns the previous result; the run continues for a later request.
    *
    * @throws Refusal 429 if there is no previous result, or if too many runs wait
    */
-  ObjectNode get(User user, Scope scope, Duration patience, Supplier<Result> work) {
+  ObjectNode get(User user, Scope scope, Duration timeout, Supplier<Result> work) {
     var key = new Key(user, scope);
     var last = finished(key).filter(timed -> isUsable(timed, timed.took().multipliedBy(REUSE_FACTOR)));
     if (last.isPresent()) {
@@ -73,7 +73,7 @@ final class DiagnosisRuns implements AutoCloseable {
     }
     var run = startOrJoin(key, work);
     try {
-      return run.outcome().get(patience.toMillis(), TimeUnit.MILLISECONDS).result().json();
+      return run.outcome().get(timeout.toMillis(), TimeUnit.MILLISECONDS).result().json();
     } catch (TimeoutException _) {
       return run.previous().filter(timed -> isUsable(timed, AGE_MAX)).map(this::withAge)
           .orElseThrow(() -> Refusals.tooManyRequests("the checks are still running; try again shortly", 1));

@@ -125,8 +125,8 @@ public final class FindingRoutes {
     return new CachedSource(server, user);
   }
 
-  private ObjectNode diagnose(CachedSource source, Scope scope, List<Check<?>> extra, Duration patience) {
-    return runs.get(source.user(), scope, patience, () -> {
+  private ObjectNode diagnose(CachedSource source, Scope scope, List<Check<?>> extra, Duration timeout) {
+    return runs.get(source.user(), scope, timeout, () -> {
       boolean current = server.isStoreWell();
       var further = Stream.concat(extra.stream(), finalizerChecks(current)).toList();
       var facts = new Facts(source, clock.instant());

@@ -25,13 +25,13 @@ final class JoinAttempts {
   private static final Logger LOG = LoggerFactory.getLogger(JoinAttempts.class);
 
   /** The first server may have been started at the same time. */
-  private static final Duration DISCOVERY_PATIENCE = Duration.ofSeconds(15);
+  private static final Duration DISCOVERY_TIMEOUT = Duration.ofSeconds(15);
 
   /** Another learner may have gigabytes to receive. */
-  private static final Duration QUEUE_PATIENCE = Duration.ofMinutes(15);
+  private static final Duration QUEUE_TIMEOUT = Duration.ofMinutes(15);
 
   /** Enough for an election, or for a server to restart. */
-  private static final Duration FAILURE_PATIENCE = Duration.ofSeconds(45);
+  private static final Duration FAILURE_TIMEOUT = Duration.ofSeconds(45);
 
   private static final Wait RETRIES = Wait.forever().every(Duration.ofMillis(250));
 
@@ -54,7 +54,7 @@ final class JoinAttempts {
   }
 
   private Optional<JoinGrant> connect(JoinRequest request) throws InterruptedException {
-    var cluster = ClusterDiscovery.verify(ticket, clock, DISCOVERY_PATIENCE);
+    var cluster = ClusterDiscovery.verify(ticket, clock, DISCOVERY_TIMEOUT);
     var client = new ServerJoinClient(cluster, new SecureRandom());
     try (var transport = cluster.connect()) {
       return RETRIES.untilPresent(() -> ask(cluster, client, new RestClient(transport), request));
@@ -94,7 +94,7 @@ final class JoinAttempts {
     if (isQueued) {
       lastHealthy = now;
     }
-    if (now.isAfter(begun.plus(QUEUE_PATIENCE)) || now.isAfter(lastHealthy.plus(FAILURE_PATIENCE))) {
+    if (now.isAfter(begun.plus(QUEUE_TIMEOUT)) || now.isAfter(lastHealthy.plus(FAILURE_TIMEOUT))) {
       throw new UserError(reason);
     }
     if (!reason.equals(lastReason)) {

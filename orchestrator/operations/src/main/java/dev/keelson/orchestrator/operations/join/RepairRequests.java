@@ -25,7 +25,7 @@ record RepairRequests(Settings settings, boolean enabled, DamagedMember damaged,
   private static final int COPIES_MAX = 3;
   /** Twice the space below which a member stops writing. */
   private static final long SPARE_BYTES_MIN = 256L << 20;
-  private static final Duration ANSWER_MAX = Duration.ofSeconds(30);
+  private static final Duration RESPONSE_MAX = Duration.ofSeconds(30);
 
   /** Sends {@link RepairAdmission#CHECK} or {@link RepairAdmission#REPLACE} to each peer until one decides. */
   RepairAnswer send(String verb) throws IOException, DirectoryException {
@@ -70,7 +70,7 @@ record RepairRequests(Settings settings, boolean enabled, DamagedMember damaged,
 
   private RepairAnswer ask(String peer, String path) {
     try {
-      return new PeerRequests(settings).post(peer, path, ANSWER_MAX)
+      return new PeerRequests(settings).post(peer, path, RESPONSE_MAX)
           .flatMap(body -> Records.decode(body.getBytes(UTF_8), RepairAnswer.class))
           .orElseGet(() -> RepairAnswer.later("that member is starting, is a witness, or runs an earlier release"));
     } catch (IOException silent) {

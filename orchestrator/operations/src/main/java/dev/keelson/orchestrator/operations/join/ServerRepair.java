@@ -34,9 +34,9 @@ public final class ServerRepair {
   private static final Logger LOG = LoggerFactory.getLogger(ServerRepair.class);
 
   /** How long to wait for permission. Afterwards the server exits, and its next start tries the data again. */
-  private static final Duration PATIENCE = Duration.ofMinutes(1);
+  private static final Duration TIMEOUT = Duration.ofMinutes(1);
   /** Enough for an election. A member that may still start does not wait longer: the majority may need its vote. */
-  private static final Duration PATIENCE_BEFORE_START = Duration.ofSeconds(10);
+  private static final Duration TIMEOUT_BEFORE_START = Duration.ofSeconds(10);
   private static final Duration PAUSE = Duration.ofSeconds(1);
 
   private final Settings settings;
@@ -77,7 +77,7 @@ public final class ServerRepair {
         setAside(locked, granted.get());
       }
     } else if (files.damage().isPresent()) {
-      var answer = replace(PATIENCE_BEFORE_START);
+      var answer = replace(TIMEOUT_BEFORE_START);
       if (!answer.allows()) {
         refuseWrongKeys(answer);
         LOG.warn("Trying the damaged data again, because this server cannot repair itself: {}", answer.reason());
@@ -125,7 +125,7 @@ public final class ServerRepair {
     if (files.damage().isEmpty()) {
       return false;
     }
-    var answer = replace(PATIENCE);
+    var answer = replace(TIMEOUT);
     if (!answer.allows()) {
       throw new UserError(cannotRepair(failure, answer));
     }
@@ -136,11 +136,11 @@ public final class ServerRepair {
     return failure + ". This server cannot repair itself: " + refusal.reason();
   }
 
-  private RepairAnswer replace(Duration patience) throws IOException, DirectoryException, InterruptedException {
+  private RepairAnswer replace(Duration timeout) throws IOException, DirectoryException, InterruptedException {
     try (var locked = DataDirectory.open(dataDirectory)) {
       var cause = files.damage().orElseThrow();
       LOG.warn("This server's data is damaged: {}", cause);
-      var answer = request(patience);
+      var answer = request(timeout);
       if (answer.allows()) {
         var replacement = new Replacement(
             Phase.GRANTED, damaged.identity().clusterId(), answer, damaged.nextCopy(clock.instant()), cause);
@@ -151,8 +151,8 @@ public final class ServerRepair {
     }
   }
 
-  private RepairAnswer request(Duration patience) throws IOException, DirectoryException, InterruptedException {
-    var end = clock.instant().plus(patience);
+  private RepairAnswer request(Duration timeout) throws IOException, DirectoryException, InterruptedException {
+    var end = clock.instant().plus(timeout);
     var identity = damaged.identity();
     var initialPeers = damaged.initialPeers();
     var reported = new AtomicReference<>("");

@@ -74,16 +74,16 @@ record Copy(String name, Holder holder, String path, long modified, long applies
   }
 
   /** Returns the object's digest, {@link #HELD} or {@link #PRUNING}; empty if the inventory lacks the object. */
-  String word(ObjectId id) {
+  String digestOrState(ObjectId id) {
     return objects.getOrDefault(id, "");
   }
 
   boolean keeps(ObjectId id) {
-    return objects.containsKey(id) && !word(id).equals(PRUNING);
+    return objects.containsKey(id) && !digestOrState(id).equals(PRUNING);
   }
 
-  static boolean isDigest(String word) {
-    return !word.isEmpty() && !word.equals(HELD) && !word.equals(PRUNING);
+  static boolean isDigest(String value) {
+    return !value.isEmpty() && !value.equals(HELD) && !value.equals(PRUNING);
   }
 
   static String digest(String text) {

@@ -73,7 +73,7 @@ final class FileSync {
   /** Returns the copy's objects with every digest replaced by {@link Copy#HELD}. */
   static Map<ObjectId, String> held(Copy copy) {
     var objects = new HashMap<>(copy.objects());
-    objects.replaceAll((_, word) -> Copy.isDigest(word) ? Copy.HELD : word);
+    objects.replaceAll((_, value) -> Copy.isDigest(value) ? Copy.HELD : value);
     return objects;
   }
 
@@ -153,8 +153,9 @@ final class FileSync {
    * the newest.
    */
   private Optional<List<String>> rivals(Pass pass, Copy copy, ObjectId id) {
-    var others = pass.copies().others(copy, id).stream().filter(other -> !other.word(id).equals(Copy.HELD)).toList();
-    var rivals = others.stream().filter(other -> !other.word(id).equals(copy.word(id))).toList();
+    var others = pass.copies().others(copy, id).stream()
+        .filter(other -> !other.digestOrState(id).equals(Copy.HELD)).toList();
+    var rivals = others.stream().filter(other -> !other.digestOrState(id).equals(copy.digestOrState(id))).toList();
     var newest = others.stream().filter(other -> other.keeps(id)).max(Copy.PRECEDENCE)
         .filter(other -> Copy.PRECEDENCE.compare(other, copy) > 0);
     if (newest.isPresent() && rivals.stream().anyMatch(other -> other.keeps(id))) {

@@ -22,7 +22,7 @@ record Pruning(Pass pass, Function<ObjectId, Optional<String>> mentionedBy) {
     var copy = pass.copies().own(path);
     var objects = new HashMap<>(copy.objects());
     var dropped = new ArrayList<ObjectId>();
-    for (var id : copy.objects().keySet().stream().filter(each -> !Copy.isDigest(copy.word(each)))
+    for (var id : copy.objects().keySet().stream().filter(each -> !Copy.isDigest(copy.digestOrState(each)))
         .sorted(Comparator.comparingInt(ObjectId::stage).reversed().thenComparing(ObjectId::toString)).toList()) {
       mentionedBy.apply(id).ifPresentOrElse(
           other -> problems.add(id + " is not pruned yet, because it may have moved to " + other + ", which fails"),
@@ -38,7 +38,7 @@ record Pruning(Pass pass, Function<ObjectId, Optional<String>> mentionedBy) {
     var elsewhere = new ArrayList<Copy>();
     for (var id : dropped) {
       var keepers = pass.copies().others(copy, id).stream().filter(other -> other.keeps(id)).toList();
-      keepers.stream().filter(other -> other.path().equals(path) && Copy.isDigest(other.word(id)))
+      keepers.stream().filter(other -> other.path().equals(path) && Copy.isDigest(other.digestOrState(id)))
           .forEach(elsewhere::add);
       try {
         if (keepers.isEmpty()) {

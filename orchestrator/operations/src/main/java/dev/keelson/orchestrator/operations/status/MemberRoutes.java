@@ -32,7 +32,7 @@ public final class MemberRoutes {
   /** The path prefix for withdrawing a removed server's address, which otherwise stays an endpoint until it expires. */
   public static final String ADDRESSES = "/keelson/v1/server-addresses/";
   /** Longer than an election takes, and short enough for an interactive command. */
-  private static final Duration ANSWER_MAX = Duration.ofSeconds(3);
+  private static final Duration RESPONSE_MAX = Duration.ofSeconds(3);
 
   private final RunningMember member;
   private final ServerFacts facts;
@@ -84,7 +84,7 @@ public final class MemberRoutes {
 
   private CompletableFuture<Boolean> confirm() {
     return member.members().list().thenApply(_ -> true).exceptionally(_ -> false)
-        .completeOnTimeout(false, ANSWER_MAX.toMillis(), TimeUnit.MILLISECONDS);
+        .completeOnTimeout(false, RESPONSE_MAX.toMillis(), TimeUnit.MILLISECONDS);
   }
 
   private CompletableFuture<ObjectNode> query(LocalMember other) {
@@ -97,7 +97,7 @@ public final class MemberRoutes {
     other.peerUrls().forEach(entry.putArray("peerURLs")::add);
     try {
       var report = other.id() == member.members().selfId()
-          ? member.reports().own() : member.reports().of(other, ANSWER_MAX);
+          ? member.reports().own() : member.reports().of(other, RESPONSE_MAX);
       entry.set("report", report);
       if (report.has("time")) {
         entry.put("clockOffsetSeconds",

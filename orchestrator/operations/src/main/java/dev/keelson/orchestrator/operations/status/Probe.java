@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Probe<T> {
   private static final Duration SHARED_FOR = Duration.ofMillis(500);
-  private static final Duration PATIENCE = Duration.ofMillis(300);
+  private static final Duration WAIT_MAX = Duration.ofMillis(300);
   /** Covers the timeout of a query and the pause between two polls. */
   private static final Duration RESULT_KEPT = Duration.ofSeconds(6);
 
@@ -40,7 +40,7 @@ final class Probe<T> {
       running = current;
     }
     return previous != null && isYounger(previous, RESULT_KEPT)
-        ? current.copy().completeOnTimeout(previous.value(), PATIENCE.toMillis(), TimeUnit.MILLISECONDS) : current;
+        ? current.copy().completeOnTimeout(previous.value(), WAIT_MAX.toMillis(), TimeUnit.MILLISECONDS) : current;
   }
 
   private boolean isYounger(Result<T> result, Duration limit) {

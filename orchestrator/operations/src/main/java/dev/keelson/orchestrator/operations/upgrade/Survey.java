@@ -48,7 +48,7 @@ record Survey(RestClient client, PeerRequests peers, String self, InstantSource 
   /** The endpoint that makes a member read and follow its order before it reports. */
   static final String NOTIFY = "notify";
 
-  private static final Duration ANSWER_MAX = Duration.ofSeconds(15);
+  private static final Duration RESPONSE_MAX = Duration.ofSeconds(15);
   private static final int CONCURRENT_MAX = 32;
 
   List<MemberHealth> members() {
@@ -103,7 +103,7 @@ record Survey(RestClient client, PeerRequests peers, String self, InstantSource 
       return Observation.off(machine, health.version(), health.state());
     }
     try {
-      var body = peers.post(health.peerUrl(), PEER_PATH + (notify ? NOTIFY : "facts"), ANSWER_MAX);
+      var body = peers.post(health.peerUrl(), PEER_PATH + (notify ? NOTIFY : "facts"), RESPONSE_MAX);
       // A member with an order is known to have the endpoint, and lacks it only while it starts.
       var seen = body.map(text -> Observation.of(machine, RecordJson.parse(text, Facts.class)))
           .orElseGet(() -> notify ? Observation.off(machine, health.version(), "starting")
@@ -131,13 +131,13 @@ record Survey(RestClient client, PeerRequests peers, String self, InstantSource 
     var query = Threads.submit("upgrade-survey", () ->
         Observation.of(machine, Facts.of(notify ? client.post(path, RecordJson.write(Map.of())) : client.read(path))));
     try {
-      return query.get(ANSWER_MAX.toSeconds(), TimeUnit.SECONDS);
+      return query.get(RESPONSE_MAX.toSeconds(), TimeUnit.SECONDS);
     } catch (ExecutionException failed) {
       return failed.getCause() instanceof Refusal refusal && refusal.code() == 404 && !notify
           ? Observation.without(machine, Presence.EARLIER, version)
           : Observation.off(machine, version, Causes.of(requireNonNull(failed.getCause())));
     } catch (TimeoutException late) {
-      return Observation.off(machine, version, "no response within " + ANSWER_MAX.toSeconds() + " s");
+      return Observation.off(machine, version, "no response within " + RESPONSE_MAX.toSeconds() + " s");
     } catch (InterruptedException ending) {
       Thread.currentThread().interrupt();
       throw new Unreachable("interrupted", ending);

@@ -106,25 +106,25 @@ public record Agents(RestClient client) {
   private JobState run(String node, Job job, Duration limit, Consumer<String> progress, LongSupplier nanos)
       throws IOException, InterruptedException {
     long began = nanos.getAsLong();
-    long heard = began;
-    long advanced = heard;
+    long responded = began;
+    long advanced = responded;
     var shown = "";
     requireUp(node);
     while (true) {
-      var state = awaitResponse(node, job, heard, nanos);
+      var state = awaitResponse(node, job, responded, nanos);
       if (state.state() == JobState.State.DONE) {
         return state;
       }
-      heard = nanos.getAsLong();
-      if (Duration.ofNanos(heard - began).compareTo(limit) > 0) {
+      responded = nanos.getAsLong();
+      if (Duration.ofNanos(responded - began).compareTo(limit) > 0) {
         throw new IOException("node " + node + " has not finished in " + GoDuration.format(limit) + " ("
             + state.message() + "); raise --backup-volumes-timeout, or leave the claim out");
       }
       if (!state.message().isEmpty() && !state.message().equals(shown)) {
         shown = state.message();
-        advanced = heard;
+        advanced = responded;
         progress.accept(shown);
-      } else if (heard - advanced > STALL_MAX.toNanos()) {
+      } else if (responded - advanced > STALL_MAX.toNanos()) {
         throw new IOException("node " + node + " has made no progress for " + STALL_MAX.toHours() + " hours (" + shown
             + "); check its disks and its access to the repository");
       }
@@ -132,7 +132,7 @@ public record Agents(RestClient client) {
   }
 
   /** Polls until the agent responds, its node is down, or {@link #SILENCE_MAX} has passed since its last response. */
-  private JobState awaitResponse(String node, Job job, long heard, LongSupplier nanos)
+  private JobState awaitResponse(String node, Job job, long responded, LongSupplier nanos)
       throws IOException, InterruptedException {
     var isRetry = new AtomicBoolean();
     return Wait.forever().every(SILENCE_POLL).<JobState, IOException>untilPresent(() -> {
@@ -142,7 +142,7 @@ public record Agents(RestClient client) {
       try {
         return Optional.of(poll(node, job));
       } catch (Silent silent) {
-        if (nanos.getAsLong() - heard > SILENCE_MAX.toNanos()) {
+        if (nanos.getAsLong() - responded > SILENCE_MAX.toNanos()) {
           throw silent;
         }
         return Optional.empty();

@@ -44,8 +44,8 @@ record TransferWatch(ApiClient client, String volume, Consumer<String> progress)
 
   /** Remembers what the polls of one wait have read, and when. */
   private final class Polls {
-    private long heard = SystemTime.CLOCK.monotonicNanos();
-    private long changed = heard;
+    private long responded = SystemTime.CLOCK.monotonicNanos();
+    private long changed = responded;
     private @Nullable Transfer last;
 
     boolean hasReached(Predicate<Transfer> isReached) throws IOException {
@@ -59,16 +59,16 @@ record TransferWatch(ApiClient client, String volume, Consumer<String> progress)
         if (now == null || isReached.test(now)) {
           return true;
         }
-        heard = SystemTime.CLOCK.monotonicNanos();
+        responded = SystemTime.CLOCK.monotonicNanos();
         if (!now.equals(shown)) {
-          changed = heard;
+          changed = responded;
           progress.accept(describe(now));
-        } else if (heard - changed > Agents.SILENCE_MAX.toNanos()) {
+        } else if (responded - changed > Agents.SILENCE_MAX.toNanos()) {
           requireNoError(now);
         }
       } catch (Unreachable | Refusal failed) {
         if ((failed instanceof Refusal refusal && !Agents.isTransient(refusal))
-            || SystemTime.CLOCK.monotonicNanos() - heard > Agents.SILENCE_MAX.toNanos()) {
+            || SystemTime.CLOCK.monotonicNanos() - responded > Agents.SILENCE_MAX.toNanos()) {
           throw new IOException("failed to read volume " + volume + " (" + failed.getMessage()
               + "); the servers continue, so repeat the command to see the result", failed);
         }

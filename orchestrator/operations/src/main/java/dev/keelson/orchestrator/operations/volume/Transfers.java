@@ -121,7 +121,7 @@ public record Transfers(RestClient client) {
     }
     var snapshots = candidates.stream().map(Copy::snapshot).toList();
     var last = runningFor(into).orElse(null);
-    if (last != null && !givesWay(last)) {
+    if (last != null && !clearForRestore(last)) {
       if (last.transfer().work() instanceof Transfer.Restore running && running.origin().equals(from.volume())
           && snapshots.containsAll(running.snapshots()) && running.snapshots().contains(snapshots.getFirst())
           && (node.isEmpty() || node.equals(last.transfer().target()))) {
@@ -157,7 +157,7 @@ public record Transfers(RestClient client) {
       throws IOException, InterruptedException {
     var node = where.node();
     var last = runningFor(claim).orElse(null);
-    if (last != null && !givesWay(last)) {
+    if (last != null && !clearForRestore(last)) {
       if (last.transfer().work().equals(copy) && last.transfer().target().equals(node)) {
         return last.volume().name();
       }
@@ -174,16 +174,16 @@ public record Transfers(RestClient client) {
   }
 
   /** Returns the saved pods of the transfer that is being replaced. Throws if the volume has another one by now. */
-  private Map<String, JsonNode> takeOver(PersistentVolume volume, @Nullable TransferState gaveWay) throws IOException {
+  private Map<String, JsonNode> takeOver(PersistentVolume volume, @Nullable TransferState previous) throws IOException {
     var stuck = Transfer.running(volume);
-    if (stuck.isPresent() && (gaveWay == null || !stuck.get().equals(gaveWay.transfer()))) {
+    if (stuck.isPresent() && (previous == null || !stuck.get().equals(previous.transfer()))) {
       throw busy(volume, stuck.get());
     }
     return stuck.map(replaced -> new TransferSecret(client, replaced.id()).pods()).orElse(Map.of());
   }
 
   /** Whether a restore may replace a transfer. If the transfer can still be aborted, this aborts it and waits. */
-  private boolean givesWay(TransferState state) throws IOException, InterruptedException {
+  private boolean clearForRestore(TransferState state) throws IOException, InterruptedException {
     var transfer = state.transfer();
     var agents = new Agents(client);
     boolean isLost = !agents.isUp(transfer.target()) || new RestoreNotice(client).isRestoredSince(transfer.version());

@@ -27,7 +27,7 @@ public final class WitnessKubeconfig {
   private static final Logger LOG = LoggerFactory.getLogger(WitnessKubeconfig.class);
   /** While the members stay the same, a check only reads their list from memory. */
   private static final Duration PERIOD = Duration.ofSeconds(10);
-  private static final Duration ANSWER_MAX = Duration.ofSeconds(3);
+  private static final Duration RESPONSE_MAX = Duration.ofSeconds(3);
 
   private final RunningMember member;
   private final ServerDirectory directory;
@@ -78,7 +78,7 @@ public final class WitnessKubeconfig {
     try {
       var entry = JsonNodeFactory.instance.objectNode();
       other.peerUrls().forEach(entry.putArray("peerURLs")::add);
-      entry.set("report", member.reports().of(other, ANSWER_MAX));
+      entry.set("report", member.reports().of(other, RESPONSE_MAX));
       return new ClusterMember(entry).apiUrl();
     } catch (IOException down) {
       return Optional.empty();

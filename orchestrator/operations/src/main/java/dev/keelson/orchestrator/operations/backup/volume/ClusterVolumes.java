@@ -21,7 +21,7 @@ import java.util.function.Consumer;
  * @param kubeconfig an administrator's kubeconfig; read for each backup, because the server renews it
  */
 public record ClusterVolumes(Path kubeconfig, InstantSource clock, Consumer<String> progress) implements VolumeBackups {
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
   @Override
   public Optional<String> copy(VolumeSettings settings, Round round) throws InterruptedException {
@@ -65,6 +65,6 @@ public record ClusterVolumes(Path kubeconfig, InstantSource clock, Consumer<Stri
   }
 
   private HttpsTransport connect() throws IOException {
-    return HttpsTransport.patient(Kubeconfig.read(kubeconfig), "keelson", PATIENCE);
+    return HttpsTransport.patient(Kubeconfig.read(kubeconfig), "keelson", TIMEOUT);
   }
 }

@@ -38,7 +38,7 @@ import java.util.stream.Stream;
  * command's thread uses an instance.
  */
 public final class MissingVolumes {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration WAIT_MAX = Duration.ofSeconds(60);
   private static final Duration POLL = Duration.ofSeconds(1);
 
   private final Restoring restoring;
@@ -98,7 +98,7 @@ public final class MissingVolumes {
 
   /** Waits for nodes that may be reconnecting. */
   private Holdings settle(List<LocalClaim> claims) throws InterruptedException {
-    var end = clock.instant().plus(PATIENCE);
+    var end = clock.instant().plus(WAIT_MAX);
     return Wait.forever().every(POLL).untilPresent(() -> settled(claims, end)).orElseThrow();
   }
 

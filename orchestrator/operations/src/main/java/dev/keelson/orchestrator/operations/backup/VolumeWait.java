@@ -17,7 +17,7 @@ import java.util.concurrent.TimeoutException;
  *
  * @param first the time until the store is saved for the first time
  */
-record Meanwhile(BackupLocks locks, Duration first, Duration period, Task saveStore) {
+record VolumeWait(BackupLocks locks, Duration first, Duration period, Task saveStore) {
   /** Runs on the waiting thread, without the store's lock. */
   @FunctionalInterface
   interface Task {
@@ -27,16 +27,16 @@ record Meanwhile(BackupLocks locks, Duration first, Duration period, Task saveSt
   /**
    * @param interval the backup interval; zero for a manual backup
    */
-  static Meanwhile beforeBackup(BackupLocks locks, Duration patience, Duration interval, Task saveStore) {
-    return new Meanwhile(locks, patience, period(interval), saveStore);
+  static VolumeWait beforeBackup(BackupLocks locks, Duration interimAfter, Duration interval, Task saveStore) {
+    return new VolumeWait(locks, interimAfter, period(interval), saveStore);
   }
 
-  static Meanwhile afterBackup(BackupLocks locks, Duration interval, Task saveStore) {
-    return new Meanwhile(locks, period(interval), period(interval), saveStore);
+  static VolumeWait afterBackup(BackupLocks locks, Duration interval, Task saveStore) {
+    return new VolumeWait(locks, period(interval), period(interval), saveStore);
   }
 
   private static Duration period(Duration interval) {
-    return interval.isZero() ? ScheduleFlags.USUAL_INTERVAL : Collections.max(List.of(interval, Saver.PATIENCE));
+    return interval.isZero() ? ScheduleFlags.USUAL_INTERVAL : Collections.max(List.of(interval, Saver.INTERIM_AFTER));
   }
 
   <T> T await(Callable<T> work) throws IOException, InterruptedException {
