@@ -28,7 +28,7 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Calls the volume endpoints of agents through the API server's node proxy. */
+/** Calls the volume endpoints of agents through the API server's node proxy. Thread-safe; calls block. */
 public record Agents(RestClient client) {
   /** Enough for an agent to restart. Agents cancel a job that is not polled for as long. */
   static final Duration SILENCE_MAX = Duration.ofMinutes(2);
@@ -92,7 +92,7 @@ public record Agents(RestClient client) {
     return run(node, job, progress, SystemTime.CLOCK::monotonicNanos);
   }
 
-  /** The same, but gives up after the limit. The agent then cancels the job, because nobody polls it. */
+  /** Runs a job with a time limit. After the limit, the agent cancels the job, because it is no longer polled. */
   public JobState run(String node, Job job, Duration limit, Consumer<String> progress)
       throws IOException, InterruptedException {
     return run(node, job, limit, progress, SystemTime.CLOCK::monotonicNanos);
@@ -106,33 +106,33 @@ public record Agents(RestClient client) {
   private JobState run(String node, Job job, Duration limit, Consumer<String> progress, LongSupplier nanos)
       throws IOException, InterruptedException {
     long began = nanos.getAsLong();
-    long heard = began;
-    long advanced = heard;
+    long responded = began;
+    long advanced = responded;
     var shown = "";
     requireUp(node);
     while (true) {
-      var state = awaitResponse(node, job, heard, nanos);
+      var state = awaitResponse(node, job, responded, nanos);
       if (state.state() == JobState.State.DONE) {
         return state;
       }
-      heard = nanos.getAsLong();
-      if (Duration.ofNanos(heard - began).compareTo(limit) > 0) {
+      responded = nanos.getAsLong();
+      if (Duration.ofNanos(responded - began).compareTo(limit) > 0) {
         throw new IOException("node " + node + " has not finished in " + GoDuration.format(limit) + " ("
             + state.message() + "); raise --backup-volumes-timeout, or leave the claim out");
       }
       if (!state.message().isEmpty() && !state.message().equals(shown)) {
         shown = state.message();
-        advanced = heard;
+        advanced = responded;
         progress.accept(shown);
-      } else if (heard - advanced > STALL_MAX.toNanos()) {
+      } else if (responded - advanced > STALL_MAX.toNanos()) {
         throw new IOException("node " + node + " has made no progress for " + STALL_MAX.toHours() + " hours (" + shown
             + "); check its disks and its access to the repository");
       }
     }
   }
 
-  /** Polls until the agent responds, its node is down, or {@link #SILENCE_MAX} has passed since it was heard. */
-  private JobState awaitResponse(String node, Job job, long heard, LongSupplier nanos)
+  /** Polls until the agent responds, its node is down, or {@link #SILENCE_MAX} has passed since its last response. */
+  private JobState awaitResponse(String node, Job job, long responded, LongSupplier nanos)
       throws IOException, InterruptedException {
     var isRetry = new AtomicBoolean();
     return Wait.forever().every(SILENCE_POLL).<JobState, IOException>untilPresent(() -> {
@@ -142,7 +142,7 @@ public record Agents(RestClient client) {
       try {
         return Optional.of(poll(node, job));
       } catch (Silent silent) {
-        if (nanos.getAsLong() - heard > SILENCE_MAX.toNanos()) {
+        if (nanos.getAsLong() - responded > SILENCE_MAX.toNanos()) {
           throw silent;
         }
         return Optional.empty();
@@ -154,7 +154,7 @@ public record Agents(RestClient client) {
     return call(node, () -> RecordJson.read(client.read(path(node)), Inventory.class));
   }
 
-  /** Whether the agent says that it is of 0.2.0 or earlier. False if it does not respond. */
+  /** Whether the agent reports release 0.2.0 or earlier. False if it does not respond. */
   public boolean lacksChecks(String node) throws InterruptedException {
     try {
       return !inventory(node).adoptsAndChecks();

@@ -12,29 +12,31 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * Waits for work on volumes, and has the store saved whenever that is due meanwhile. The work gets its own thread,
- * because agents cancel a job that is not polled while the store is written.
+ * Waits for work on volumes, and saves the store periodically while it waits. The work runs on its own thread, because
+ * it must keep polling while the store is written: agents cancel a job that is not polled.
  *
  * @param first the time until the store is saved for the first time
  */
-record Meanwhile(BackupLocks locks, Duration first, Duration period, Task saveStore) {
+record VolumeWait(BackupLocks locks, Duration first, Duration period, Task saveStore) {
   /** Runs on the waiting thread, without the store's lock. */
   @FunctionalInterface
   interface Task {
     void run() throws InterruptedException;
   }
 
-  /** @param interval of the schedule; zero for a command */
-  static Meanwhile beforeBackup(BackupLocks locks, Duration patience, Duration interval, Task saveStore) {
-    return new Meanwhile(locks, patience, period(interval), saveStore);
+  /**
+   * @param interval the backup interval; zero for a manual backup
+   */
+  static VolumeWait beforeBackup(BackupLocks locks, Duration interimAfter, Duration interval, Task saveStore) {
+    return new VolumeWait(locks, interimAfter, period(interval), saveStore);
   }
 
-  static Meanwhile afterBackup(BackupLocks locks, Duration interval, Task saveStore) {
-    return new Meanwhile(locks, period(interval), period(interval), saveStore);
+  static VolumeWait afterBackup(BackupLocks locks, Duration interval, Task saveStore) {
+    return new VolumeWait(locks, period(interval), period(interval), saveStore);
   }
 
   private static Duration period(Duration interval) {
-    return interval.isZero() ? ScheduleFlags.USUAL_INTERVAL : Collections.max(List.of(interval, Saver.PATIENCE));
+    return interval.isZero() ? ScheduleFlags.USUAL_INTERVAL : Collections.max(List.of(interval, Saver.INTERIM_AFTER));
   }
 
   <T> T await(Callable<T> work) throws IOException, InterruptedException {
