@@ -6,7 +6,7 @@ import java.util.stream.Stream;
 
 /** Runs the admission plugins in Kubernetes' order (apiserver's recommended plugin order). */
 public final class Admission {
-  /** Lets everything through as it is. */
+  /** Admits every request unchanged. */
   public static final Admission NONE = new Admission(List.of(), List.of());
 
   private final List<Mutator> mutators;
@@ -17,7 +17,7 @@ public final class Admission {
     this.checkers = List.copyOf(checkers);
   }
 
-  /** The first phase: may change the object. */
+  /** Runs the mutating plugins, which may change the object in place. */
   public void mutate(Review review) {
     var passes = new ArrayList<Mutator.FirstPass>(mutators.size());
     boolean reinvokes = false;
@@ -30,7 +30,7 @@ public final class Admission {
     }
   }
 
-  /** The second phase: the object stays as it is. */
+  /** Runs the validating plugins. */
   public void check(Review review) {
     checkers.forEach(plugin -> plugin.check(review));
   }

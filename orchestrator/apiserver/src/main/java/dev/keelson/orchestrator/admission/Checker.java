@@ -6,7 +6,7 @@ public interface Checker {
   /**
    * Returns when the write is admitted.
    *
-   * @throws dev.keelson.orchestrator.status.Refusal when it is not
+   * @throws dev.keelson.orchestrator.status.Refusal if the write is rejected
    */
   void check(Review review);
 }

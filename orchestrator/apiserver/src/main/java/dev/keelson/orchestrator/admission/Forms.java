@@ -6,7 +6,7 @@ import java.util.List;
 
 /** Converts an object to other versions of its resource, for webhooks and policies that know only one of them. */
 public interface Forms {
-  /** Where each resource has one version. */
+  /** The implementation for resources that have only one version. */
   Forms ONE = new Forms() {
     @Override
     public List<Resource> of(Resource resource) {
@@ -19,9 +19,9 @@ public interface Forms {
     }
   };
 
-  /** All that are served of the same objects, the preferred first. */
+  /** Returns all served versions of a resource, the preferred one first. */
   List<Resource> of(Resource resource);
 
-  /** A copy of the object in another version. */
+  /** Returns a copy of the object in another version. */
   ObjectNode convert(ObjectNode object, Resource from, Resource to);
 }

@@ -9,18 +9,14 @@ import java.util.function.UnaryOperator;
 
 /** Lets plugins read other objects. Resources are named by their stored version: group and plural. */
 public interface Lookup {
-  /**
-   * From the cache, which may be a moment behind.
-   *
-   * @param namespace empty for cluster scope
-   */
+  /** Returns an object from the cache, which may be slightly stale. The namespace is empty for cluster scope. */
   Optional<ObjectNode> find(String group, String plural, String namespace, String name);
 
   default <T extends ApiObject> Optional<T> find(ObjectType<T> type, String namespace, String name) {
     return find(type.group(), type.plural(), namespace, name).map(type::view);
   }
 
-  /** As {@link #find}, for a plugin that only reads: the object may be immutable and lack its managedFields. */
+  /** Like {@link #find}, but faster: the object may be immutable and lack its managedFields. */
   default Optional<ObjectNode> view(String group, String plural, String namespace, String name) {
     return find(group, plural, namespace, name);
   }
@@ -29,14 +25,14 @@ public interface Lookup {
     return view(type.group(), type.plural(), namespace, name).map(type::view);
   }
 
-  /** From the store, not older than this call. */
+  /** Reads the current state of an object from the store. */
   Optional<ObjectNode> read(String group, String plural, String namespace, String name);
 
   default <T extends ApiObject> Optional<T> read(ObjectType<T> type, String namespace, String name) {
     return read(type.group(), type.plural(), namespace, name).map(type::view);
   }
 
-  /** From the cache, or from the store when the cache has none: for what may have been created a moment ago. */
+  /** Looks in the cache, then in the store, so that it also finds an object that was just created. */
   default Optional<ObjectNode> sure(String group, String plural, String namespace, String name) {
     return find(group, plural, namespace, name).or(() -> read(group, plural, namespace, name));
   }
@@ -45,7 +41,7 @@ public interface Lookup {
     return sure(type.group(), type.plural(), namespace, name).map(type::view);
   }
 
-  /** As {@link #sure}, with the limits of {@link #view}. */
+  /** Like {@link #sure}, but the object may be immutable and lack its managedFields. */
   default Optional<ObjectNode> sureView(String group, String plural, String namespace, String name) {
     return view(group, plural, namespace, name).or(() -> read(group, plural, namespace, name));
   }
@@ -54,14 +50,14 @@ public interface Lookup {
     return sureView(type.group(), type.plural(), namespace, name).map(type::view);
   }
 
-  /** From the cache, which may be a moment behind, by name. */
+  /** Lists objects from the cache, which may be slightly stale, sorted by name. */
   List<ObjectNode> list(String group, String plural, String namespace);
 
   default <T extends ApiObject> List<T> list(ObjectType<T> type, String namespace) {
     return type.views(list(type.group(), type.plural(), namespace));
   }
 
-  /** As {@link #list}, with the limits of {@link #view}. */
+  /** Like {@link #list}, but the objects may be immutable and lack their managedFields. */
   default List<ObjectNode> views(String group, String plural, String namespace) {
     return list(group, plural, namespace);
   }
@@ -70,15 +66,15 @@ public interface Lookup {
     return type.views(views(type.group(), type.plural(), namespace));
   }
 
-  /** In which versions objects can be seen that are written. */
+  /** Returns the converter between the versions of a resource. */
   default Forms forms() {
     return Forms.ONE;
   }
 
-  /** How the other methods name the resource of a kind; empty when none of this kind is stored. */
+  /** Returns the plural resource name of a kind; empty if the server stores no such kind. */
   Optional<String> plural(String group, String kind);
 
-  /** False also for a resource that is not stored. */
+  /** Whether the resource is cluster-scoped; false for an unknown resource. */
   boolean isClusterScoped(String group, String plural);
 
   /**

@@ -10,20 +10,20 @@ public interface Mutator {
    */
   void mutate(Review review);
 
-  /** The same, as the first of up to two passes over all plugins. */
+  /** Mutates the object in the first of up to two passes over all plugins. */
   default FirstPass firstPass(Review review) {
     mutate(review);
     return new FirstPass(false, () -> mutate(review));
   }
 
   /**
-   * What follows from a plugin's first pass.
+   * The result of a plugin's first pass.
    *
    * @param reinvokes whether it has made changes that the other plugins have to see
-   * @param second its part of the second pass
+   * @param second the plugin's work in the second pass (reinvocation)
    */
   record FirstPass(boolean reinvokes, Runnable second) {
-    /** For a plugin that runs alone. */
+    /** Runs the second pass if it is needed, for a plugin that is called without the others. */
     public void finish() {
       if (reinvokes) {
         second.run();

@@ -1,6 +1,6 @@
 package dev.keelson.orchestrator.admission;
 
-/** The operation of a request. CONNECT opens a connection into what the object represents. */
+/** The operation of a request. CONNECT stands for exec, attach, port forwarding and proxy requests. */
 public enum Operation {
   CREATE,
   UPDATE,

@@ -14,11 +14,11 @@ import java.util.function.Consumer;
  * A write, or an opened connection (CONNECT), as admission plugins see it. The object has its defaults. It has the
  * version of the subject's resource, or is the body of a subresource: a Scale, a Binding, the options of an exec.
  *
- * @param subject what is written to
- * @param object as it shall be; plugins may change it in place in the first phase; empty for deletions
- * @param old as it is stored; empty for creations
- * @param options of the request, as far as the client has set them
- * @param warnings take texts for Warning headers
+ * @param subject the target of the request
+ * @param object the new object, which mutating plugins change in place; empty for deletions
+ * @param old the stored object; empty for creations
+ * @param options the request options that the client has set
+ * @param warnings receives the texts for Warning headers
  */
 public record Review(
     Operation operation,
@@ -29,7 +29,7 @@ public record Review(
     boolean dryRun,
     ObjectNode options,
     Consumer<String> warnings) {
-  /** The caller knows the kind from the subject. The object may not be validated yet. */
+  /** Returns the object as the given type, without checking its kind. It may not be validated yet. */
   public <T extends ApiObject> Optional<T> object(ObjectType<T> type) {
     return object.map(type::view);
   }
@@ -42,7 +42,7 @@ public record Review(
     return operation == Operation.CREATE && subject.is(type);
   }
 
-  /** This write is refused, in the words of kube-apiserver's admission. */
+  /** Returns a Forbidden error for this request, worded as in kube-apiserver. */
   public Refusal forbidden(String why) {
     var resource = subject.resource();
     var name = subject.name().isEmpty() ? "Unknown" : subject.name();
@@ -50,18 +50,18 @@ public record Review(
   }
 
   /**
-   * What a write is about.
+   * The target of a request.
    *
-   * @param resource in the version in which writes are decided: the stored one of built-in resources, the client's of
-   *     custom ones
-   * @param requested in the client's version
+   * @param resource the version in which admission runs: the stored version of a built-in resource, the requested
+   *     version of a custom resource
+   * @param requested the version that the client requested
    * @param subresource may be empty
    * @param namespace empty for cluster scope
    * @param name may be empty while a name is still to be generated
    */
   public record Subject(
       Resource resource, Resource requested, String subresource, String namespace, String name) {
-    /** Asked for in the version in which it is decided. */
+    /** Creates a subject that was requested in the version in which admission runs. */
     public Subject(Resource resource, String subresource, String namespace, String name) {
       this(resource, resource, subresource, namespace, name);
     }
@@ -75,7 +75,7 @@ public record Review(
       return is(type, "");
     }
 
-    /** Whether this is that subresource of the resource. */
+    /** Whether this is the given subresource of the resource. */
     public boolean is(ObjectType<?> type, String sub) {
       return subresource.equals(sub) && resource.group().equals(type.group())
           && resource.plural().equals(type.plural());

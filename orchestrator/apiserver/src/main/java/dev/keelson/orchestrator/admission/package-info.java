@@ -1,8 +1,8 @@
 /**
  * Admission: plugins that change or reject a write after it was authorized and before it is stored.
  *
- * <p>Enter at {@link dev.keelson.orchestrator.admission.Admission}. Plugins have no state; they read other objects
- * through {@link dev.keelson.orchestrator.admission.Lookup}.
+ * <p>Start at {@link dev.keelson.orchestrator.admission.Admission}. Plugins run on the request's thread and read other
+ * objects through {@link dev.keelson.orchestrator.admission.Lookup}.
  *
  * <p>Must not know: HTTP, how objects are stored.
  */

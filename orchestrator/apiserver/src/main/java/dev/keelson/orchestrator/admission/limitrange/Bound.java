@@ -9,7 +9,7 @@ import java.util.Optional;
 /**
  * Compares the requests and limits of a container, pod or claim with a LimitRange; messages are kube-apiserver's.
  *
- * @param type of the thing: {@code Container}, {@code Pod}, {@code PersistentVolumeClaim}
+ * @param type the limit type: {@code Container}, {@code Pod}, {@code PersistentVolumeClaim}
  */
 record Bound(String type, Amounts requests, Amounts limits) {
   Optional<String> min(String name, Quantity min) {
@@ -38,7 +38,7 @@ record Bound(String type, Amounts requests, Amounts limits) {
         .map(each -> head + ", but request is " + each.text());
   }
 
-  /** For what has no limits. */
+  /** Checks the maximum against the request, because claims have no limits. */
   Optional<String> maxRequest(String name, Quantity max) {
     var head = "maximum " + name + " usage per " + type + " is " + max.text();
     var request = requests.find(name);

@@ -50,7 +50,7 @@ public final class LimitRanger implements Mutator, Checker {
     return review.subject().is(Pod.TYPE, "resize") && release.has(Feature.IN_PLACE_POD_VERTICAL_SCALING);
   }
 
-  /** An object on its way out may lose its finalizers, whatever it asks for. */
+  /** An object that is being deleted must be able to lose its finalizers, even if it violates a LimitRange. */
   private static boolean isGoing(Review review, ApiObject object) {
     return review.operation() == Operation.UPDATE && object.isDeleting();
   }

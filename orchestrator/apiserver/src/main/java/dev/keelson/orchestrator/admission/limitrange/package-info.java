@@ -1,7 +1,8 @@
 /**
  * The plugin LimitRanger: defaults and bounds for the resources that containers, pods and claims request.
  *
- * <p>Enter at {@link dev.keelson.orchestrator.admission.limitrange.LimitRanger}. No state.
+ * <p>Start at {@link dev.keelson.orchestrator.admission.limitrange.LimitRanger}. The classes are stateless and run on
+ * the request's thread.
  *
  * <p>Must not know: HTTP, how objects are stored.
  */

@@ -7,11 +7,11 @@ import dev.keelson.orchestrator.admission.Review;
 import dev.keelson.orchestrator.admission.Review.Subject;
 import dev.keelson.orchestrator.resource.Resource;
 
-/** A write converted to the version of its resource that a rule names. */
+/** Converts an admission request to the resource version that a rule names. */
 public final class ConvertedReview {
   private ConvertedReview() {}
 
-  /** The same review where nothing has to be converted. */
+  /** Returns the review in the given version; the argument itself if it has that version already. */
   public static Review as(Resource form, Review review, Forms forms) {
     var subject = review.subject();
     var own = subject.resource();
@@ -25,7 +25,7 @@ public final class ConvertedReview {
         review.warnings());
   }
 
-  /** A copy in another version, unless the object is a Scale or the like: then it is the object itself. */
+  /** Returns a copy in another version. An object of another kind, such as a Scale, is returned as it is. */
   public static ObjectNode converted(ObjectNode object, Resource from, Resource to, Forms forms) {
     return from.equals(to) || isOfItsOwnKind(object, from) ? object : forms.convert(object, from, to);
   }

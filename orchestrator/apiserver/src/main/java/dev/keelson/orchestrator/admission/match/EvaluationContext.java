@@ -18,17 +18,17 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** The values of the variables in expressions about a write. */
+/** Provides the variables for the CEL expressions of webhooks and policies. */
 public final class EvaluationContext {
   private EvaluationContext() {}
 
-  /** An expression over these variables. One that is none fails: what it protects stays protected. */
+  /** Compiles a stored expression. An invalid one fails when it is evaluated, so the failure policy applies. */
   public static Expression compile(String expression) {
     return Vocabulary.free().compileStored(expression);
   }
 
   /**
-   * The variables object, oldObject and request; the others are null until they are set.
+   * Returns the variables of a request. The caller sets params, namespaceObject and variables if it has them.
    *
    * @param authorizer evaluates permission checks in expressions
    */
@@ -52,7 +52,7 @@ public final class EvaluationContext {
     return Values.of(object.isPresent() ? object.get() : MissingNode.getInstance());
   }
 
-  /** The fields of an AdmissionReview about the request, without the objects. */
+  /** Returns the request of an AdmissionReview, without the objects. */
   public static AdmissionRequest request(Review review) {
     var subject = review.subject();
     return AdmissionRequest.empty()
@@ -63,7 +63,7 @@ public final class EvaluationContext {
         .setDryRun(review.dryRun()).setUserInfo(user(review)).setOptions(options(review)).omitEmpty();
   }
 
-  /** Their kind follows the operation, so a patch has those of an update or a creation. */
+  /** The kind of the options follows the operation, so a patch has UpdateOptions or CreateOptions. */
   private static JsonNode options(Review review) {
     var options = review.options().deepCopy().put("apiVersion", "meta.k8s.io/v1");
     return switch (review.operation()) {
@@ -79,7 +79,7 @@ public final class EvaluationContext {
         .setGroup(resource.group()).setVersion(resource.version().version()).setResource(resource.plural());
   }
 
-  /** Some subresources are asked for with objects of another kind than their resource's. */
+  /** The body of some subresources has another kind than the resource, for example Scale. */
   private static GroupVersionKind kind(Resource resource, Review review) {
     var object = review.object().or(review::old).filter(there -> ConvertedReview.isOfItsOwnKind(there, resource))
         .map(ApiObject::of);

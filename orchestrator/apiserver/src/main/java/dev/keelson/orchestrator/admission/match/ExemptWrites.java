@@ -4,8 +4,8 @@ import dev.keelson.orchestrator.admission.Review;
 import java.util.Set;
 
 /**
- * Writes that webhooks or policies never see, because otherwise one that fails could prevent its own repair, or stop
- * the cluster. Kubernetes exempts the same configurations, but no leases.
+ * Identifies the writes that bypass webhooks and policies, so that a broken webhook or policy cannot prevent its own
+ * repair or stop the cluster. Kubernetes exempts the same configurations, but no leases.
  */
 public final class ExemptWrites {
   private static final String CONFIGURATIONS = "admissionregistration.k8s.io";
@@ -14,14 +14,14 @@ public final class ExemptWrites {
 
   private ExemptWrites() {}
 
-  /** Configurations of webhooks, policies and their bindings, and the leases of nodes and leaders. */
+  /** Whether the write is to a webhook configuration, a policy, a binding, or the lease of a node or leader. */
   public static boolean fromWebhooks(Review review) {
     var resource = review.subject().resource();
     return resource.group().equals(CONFIGURATIONS)
         || (resource.qualified().equals(LEASES) && OF_THE_CLUSTER.contains(review.subject().namespace()));
   }
 
-  /** The same, but policies may guard the configurations of webhooks. */
+  /** Like {@link #fromWebhooks}, except that policies do apply to webhook configurations. */
   public static boolean fromPolicies(Review review) {
     return fromWebhooks(review) && !review.subject().resource().kind().endsWith("WebhookConfiguration");
   }

@@ -20,9 +20,9 @@ public final class ExpressionCheck {
   private ExpressionCheck() {}
 
   /**
-   * What is wrong with the match conditions of webhooks.
+   * Validates the match conditions of webhooks.
    *
-   * @param old absent when the configuration is new; if it has the same conditions, they are not judged again
+   * @param old absent when the configuration is new; if it has the same conditions, they are not validated again
    */
   public static List<FieldError> ofWebhooks(ApiObject configuration, ApiObject old, Release release) {
     var errors = new ArrayList<FieldError>();
@@ -37,24 +37,24 @@ public final class ExpressionCheck {
     return errors;
   }
 
-  /** The language of new expressions. Those of the old object keep the libraries of later releases. */
+  /** Returns the CEL environment for new expressions. Stored ones may keep using libraries of later releases. */
   public static Language language(ApiObject old, Release release) {
     var stored = new ArrayList<>(old.json().findValuesAsText("expression"));
     stored.addAll(old.json().findValuesAsText("messageExpression"));
     return Vocabulary.strict().in(release).keeping(stored);
   }
 
-  /** Validating webhooks have them in the same place. */
+  /** Also works for validating webhooks, which have the same field. */
   private static List<KeyedList<MatchCondition>> conditions(ApiObject configuration) {
     return MutatingWebhookConfiguration.of(configuration.json()).webhooks().stream()
         .map(MutatingWebhook::matchConditions).toList();
   }
 
   /**
-   * What is wrong with the expressions in one field of a list's items.
+   * Validates the expressions in one field of a list's items.
    *
-   * @param path of the list
-   * @param type that they must have
+   * @param path the list's field path
+   * @param type the required result type
    */
   public static List<FieldError> errors(String path, List<String> list, String field, String type, Language language) {
     var errors = new ArrayList<FieldError>();
@@ -64,7 +64,7 @@ public final class ExpressionCheck {
     return errors;
   }
 
-  /** Only messages may be left out. */
+  /** Validates one expression. Only a messageExpression may be blank. */
   public static Optional<FieldError> error(String path, String expression, String type, Language language) {
     if (expression.isBlank()) {
       return path.endsWith(".expression") ? Optional.of(FieldError.required(

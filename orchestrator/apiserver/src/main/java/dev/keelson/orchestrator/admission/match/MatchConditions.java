@@ -21,9 +21,9 @@ public final class MatchConditions {
   }
 
   /**
-   * Whether all hold. One that does not hold decides, even if another fails.
+   * Whether all conditions are true. A false condition takes precedence over an error in another.
    *
-   * @throws BadExpression when one fails and all others hold
+   * @throws BadExpression if a condition fails and none is false
    */
   public boolean hold(Map<String, Object> variables) {
     var budget = new Budget(Budget.CONDITIONS);

@@ -15,18 +15,18 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Which writes a webhook, a policy or a binding applies to.
+ * Selects the writes that a webhook, a policy or a binding applies to.
  *
- * @param rules each with operations, groups, versions and resources; absent for all writes, an empty list for none
- * @param exceptions what is left out all the same
- * @param exact whether rules name the version that the client speaks, not any version of the same objects
- * @param object labels of the object, or of the one that it replaces
- * @param namespace labels of the object's namespace
+ * @param rules the resource rules; absent matches all writes, an empty list none
+ * @param exceptions the rules that exclude writes
+ * @param exact whether the match policy is Exact rather than Equivalent
+ * @param object the selector for the labels of the new or the old object
+ * @param namespace the selector for the labels of the object's namespace
  */
 public record MatchScope(
     Optional<List<NamedRuleWithOperations>> rules, List<NamedRuleWithOperations> exceptions, boolean exact,
     LabelSelector object, LabelSelector namespace) {
-  /** Of a webhook; one without rules is for nothing yet: some servers write their own when they start. */
+  /** Returns a webhook's scope. Without rules it matches nothing; some servers add their rules at startup. */
   public static MatchScope ofWebhook(MutatingWebhook webhook) {
     var rules = webhook.rules().stream().map(rule -> NamedRuleWithOperations.of(rule.json())).toList();
     return new MatchScope(Optional.of(rules), List.of(), webhook.matchPolicy() == MatchPolicyType.EXACT,
@@ -34,7 +34,7 @@ public record MatchScope(
         webhook.hasNamespaceSelector() ? LabelSelector.of(webhook.namespaceSelector()) : LabelSelector.EVERYTHING);
   }
 
-  /** Of a policy or a binding (MatchResources); one that says nothing means all. */
+  /** Returns the scope of a policy or binding. Without rules it matches everything. */
   public static MatchScope ofResources(MatchResources match) {
     return new MatchScope(match.resourceRules().isEmpty() ? Optional.empty() : Optional.of(match.resourceRules()),
         match.excludeResourceRules(), match.matchPolicy() == MatchPolicyType.EXACT,
@@ -42,7 +42,7 @@ public record MatchScope(
         match.hasNamespaceSelector() ? LabelSelector.of(match.namespaceSelector()) : LabelSelector.EVERYTHING);
   }
 
-  /** In which version a write is of interest; empty when it is of none. */
+  /** Returns the resource version in which the write matches; empty if it does not match. */
   public Optional<Resource> of(Review review, Lookup lookup) {
     var found = form(review, lookup);
     return found.isPresent() && isSelected(review) && isNamespaceSelected(review, lookup) ? found : Optional.empty();
@@ -62,7 +62,7 @@ public record MatchScope(
     return object.isEverything() || has(review.object(), object) || has(review.old(), object);
   }
 
-  /** What is in no namespace is never left out; a namespace is judged by its own labels. */
+  /** A cluster-scoped object always matches, except for a Namespace, which is matched by its own labels. */
   private boolean isNamespaceSelected(Review review, Lookup lookup) {
     if (namespace.isEverything()) {
       return true;

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 
-/** Reads what a webhook or a policy has made of an object, as if a client had sent it. */
+/** Decodes and defaults an object that a webhook or policy has patched, as if a client had sent it. */
 public final class PatchedObjects {
   private final Schema schema;
   private final Codec codec;
@@ -23,7 +23,7 @@ public final class PatchedObjects {
     this.defaults = defaults;
   }
 
-  /** A subresource may have an object of another kind, such as a Scale. Empty if that kind is unknown. */
+  /** Returns the type to decode as, which for a subresource may be a Scale or the like; empty if it is unknown. */
   public Optional<Target> target(Resource resource, ObjectNode object) {
     var apiVersion = ApiObject.of(object).apiVersion();
     var kind = ApiObject.of(object).kind();
@@ -32,7 +32,7 @@ public final class PatchedObjects {
         : schema.kind(apiVersion, kind).map(own -> new Target(apiVersion, kind, own.shape()));
   }
 
-  /** Only the resource's own kind has defaults. */
+  /** Decodes the object, and applies defaults if it has the resource's own kind. */
   public Decoded read(Resource resource, ObjectNode object) {
     var read = target(resource, object).map(target -> codec.decode(object, target))
         .orElseGet(() -> new Decoded(object, List.of()));

@@ -7,7 +7,7 @@ import dev.keelson.orchestrator.user.Names.ServiceAccount;
 import dev.keelson.orchestrator.user.User;
 import java.util.Map;
 
-/** Answers questions of expressions about a user's permissions, using the server's authorizers. */
+/** Implements the CEL variable {@code authorizer} with the server's authorizers. */
 record RequestAuthority(User user, Authorizer authorizer) implements Authority {
   @Override
   public Authority as(String namespace, String name) {

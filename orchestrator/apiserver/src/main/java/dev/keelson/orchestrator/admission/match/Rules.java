@@ -11,7 +11,7 @@ final class Rules {
 
   private Rules() {}
 
-  /** Whether one of them is about a write, seen as one to this version of its resource. */
+  /** Whether any rule matches the write, taken as a write to the version {@code as}. */
   static boolean any(List<NamedRuleWithOperations> rules, Review review, Resource as) {
     return rules.stream().anyMatch(rule -> matches(rule, review, as));
   }
@@ -29,7 +29,7 @@ final class Rules {
     return list.contains(ALL) || list.contains(value);
   }
 
-  /** {@code pods}, {@code pods/status}, <code>pods/*</code>, {@code *}; the last without subresources. */
+  /** Patterns: {@code pods}, {@code pods/status}, <code>pods/*</code>, or {@code *}, which matches no subresource. */
   private static boolean isResource(String pattern, String plural, String subresource) {
     int slash = pattern.indexOf('/');
     var resource = slash < 0 ? pattern : pattern.substring(0, slash);

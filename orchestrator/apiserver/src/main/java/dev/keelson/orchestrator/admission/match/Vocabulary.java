@@ -8,7 +8,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The variables of expressions about a write, and their types (apiserver's admission/plugin/cel). */
+/** Declares the variables of admission CEL expressions and their types (apiserver's admission/plugin/cel). */
 public final class Vocabulary {
   public static final String PARAMETERS = "params";
   public static final String VARIABLES = "variables";
@@ -18,7 +18,7 @@ public final class Vocabulary {
 
   private Vocabulary() {}
 
-  /** Made once for all: it takes long. */
+  /** Built lazily and only once, because that is slow. */
   private static final class Shared {
     static final Language STRICT = new Language(Map.of(
         "object", Declared.ANY, "oldObject", Declared.ANY, "request", request(), "namespaceObject", namespace(),
@@ -27,17 +27,17 @@ public final class Vocabulary {
         PARAMETERS, Declared.ANY, VARIABLES, Declared.ANY));
   }
 
-  /** For expressions that are written now. Parameters and variables come with the policy that has them. */
+  /** Returns the type-checked environment for new expressions. A policy adds its own params and variables. */
   public static Language strict() {
     return Shared.STRICT;
   }
 
-  /** For those that are stored: whatever is wrong with them shows when they are evaluated. */
+  /** Returns the lenient environment for stored expressions, whose errors appear at evaluation. */
   static Language free() {
     return Shared.FREE;
   }
 
-  /** As {@link #free}, for the variables and mutations of mutating policies. */
+  /** Like {@link #free}, for the variables and mutations of mutating policies. */
   public static Language mutations() {
     return Mutations.FREE;
   }

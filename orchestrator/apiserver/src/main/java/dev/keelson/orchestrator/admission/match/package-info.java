@@ -1,7 +1,8 @@
 /**
  * Selects the writes that a webhook or policy applies to: rules, selectors and conditions.
  *
- * <p>Enter at {@link dev.keelson.orchestrator.admission.match.MatchScope}. Nothing here has a state.
+ * <p>Start at {@link dev.keelson.orchestrator.admission.match.MatchScope}. Everything is immutable and runs on the
+ * request's thread.
  *
  * <p>Must not know: what webhooks and policies do with a write.
  */

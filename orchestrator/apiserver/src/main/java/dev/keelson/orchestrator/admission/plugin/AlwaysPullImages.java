@@ -22,7 +22,7 @@ final class AlwaysPullImages implements Mutator, Checker {
     policies(review).forEach(policy -> policy.setter().accept(PullPolicy.ALWAYS));
   }
 
-  /** A webhook may have changed them afterwards. */
+  /** A webhook may have changed the pull policies after {@link #mutate}. */
   @Override
   public void check(Review review) {
     for (var policy : policies(review)) {
@@ -32,7 +32,7 @@ final class AlwaysPullImages implements Mutator, Checker {
     }
   }
 
-  /** Only of new images: the policy is immutable, and a pod that is older than the plugin must accept updates. */
+  /** Covers only new images: the policy is immutable, and a pod that is older than the plugin must accept updates. */
   private static List<Setting> policies(Review review) {
     var policies = new ArrayList<Setting>();
     var subject = review.subject();

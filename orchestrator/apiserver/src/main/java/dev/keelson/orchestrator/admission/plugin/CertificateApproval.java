@@ -6,7 +6,7 @@ import dev.keelson.orchestrator.admission.Permission;
 import dev.keelson.orchestrator.admission.Review;
 import dev.keelson.orchestrator.types.certificates.v1.CertificateSigningRequest;
 
-/** Approving a certificate request needs permission to approve for its signer. */
+/** Requires that the approver of a CertificateSigningRequest has the permission "approve" for its signer. */
 final class CertificateApproval implements Checker {
   private final Permission permission;
 

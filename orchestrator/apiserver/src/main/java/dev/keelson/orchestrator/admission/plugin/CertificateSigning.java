@@ -6,7 +6,7 @@ import dev.keelson.orchestrator.admission.Permission;
 import dev.keelson.orchestrator.admission.Review;
 import dev.keelson.orchestrator.types.certificates.v1.CertificateSigningRequest;
 
-/** Adding a certificate to a request needs permission to sign for its signer. */
+/** Requires the permission "sign" for the signer to add a certificate to a CertificateSigningRequest. */
 final class CertificateSigning implements Checker {
   private final Permission permission;
 

@@ -3,11 +3,11 @@ package dev.keelson.orchestrator.admission.plugin;
 import java.util.Set;
 
 /**
- * Which plugins are enabled and disabled in addition to the defaults ({@code --enable-admission-plugins}, {@code
- * --disable-admission-plugins}).
+ * The plugins that are enabled and disabled in addition to the defaults ({@code --enable-admission-plugins},
+ * {@code --disable-admission-plugins}).
  */
 public record Choice(Set<String> enabled, Set<String> disabled) {
-  /** The usual ones. */
+  /** The default plugins only. */
   public static final Choice USUAL = new Choice(Set.of(), Set.of());
 
   public Choice {

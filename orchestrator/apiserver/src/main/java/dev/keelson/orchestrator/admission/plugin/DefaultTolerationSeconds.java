@@ -34,7 +34,7 @@ final class DefaultTolerationSeconds implements Mutator {
     }
   }
 
-  /** No key means any key, no effect any effect. */
+  /** An empty key or effect in a toleration matches any key or effect. */
   private static boolean isTolerated(PodSpec spec, String key) {
     for (var toleration : spec.tolerations()) {
       var ofKey = toleration.key();

@@ -32,8 +32,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Decides who may write what to a ResourceClaim, beyond the permission for the resource itself. As in Kubernetes, this
- * cannot be disabled, and a refusal has the form of a validation error.
+ * Checks the additional permissions for a ResourceClaim's admin access, allocation and device status. As in Kubernetes,
+ * this cannot be disabled, and a refusal has the form of a validation error.
  */
 public final class DeviceAccess implements Checker {
   private static final String GROUP = "resource.k8s.io";
@@ -119,7 +119,7 @@ public final class DeviceAccess implements Checker {
         .isAllowed());
   }
 
-  /** Who deallocates a claim removes the reports about its devices, and needs no driver's permission for that. */
+  /** Deallocating a claim also removes the status of its devices, which needs no driver permission. */
   private static Set<String> changedDrivers(ResourceClaimStatus status, ResourceClaimStatus old) {
     var allocated = DeviceIds.allocated(status.allocation());
     var before = old.devices().stream().filter(device -> allocated.contains(DeviceIds.of(device))).toList();

@@ -24,7 +24,7 @@ public final class DeviceTaintTimes implements Mutator {
     }
   }
 
-  /** A taint that the device had before keeps its time: else each update would postpone evictions. */
+  /** A taint that the device had before keeps its time, or each update would postpone evictions. */
   private void complete(Device device, List<Device> oldDevices) {
     for (var taint : device.taints()) {
       if (!taint.hasTimeAdded()) {

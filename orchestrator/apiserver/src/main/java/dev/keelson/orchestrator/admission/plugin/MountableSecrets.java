@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 /** Enforces the annotation by which a service account restricts its pods to the secrets that it lists. */
 final class MountableSecrets {
   private static final String ENFORCED = "kubernetes.io/enforce-mountable-secrets";
-  /** As Go reads a bool. */
+  /** The spellings of true in Go's strconv.ParseBool. */
   private static final Set<String> YES = Set.of("1", "t", "T", "true", "TRUE", "True");
 
   private final Review review;
@@ -32,7 +32,7 @@ final class MountableSecrets {
     return YES.contains(account.annotation(ENFORCED));
   }
 
-  /** All that a new pod names. */
+  /** Checks every secret that a new pod references. */
   static void check(Review review, ServiceAccount account, PodSpec spec) {
     if (isEnforced(account)) {
       var mountable = new MountableSecrets(review, account);
@@ -43,7 +43,7 @@ final class MountableSecrets {
     }
   }
 
-  /** What ephemeral containers name, which come later. */
+  /** Checks the secrets that ephemeral containers reference. */
   static void checkEphemeral(Review review, ServiceAccount account, PodSpec spec) {
     if (isEnforced(account)) {
       new MountableSecrets(review, account).containers("ephemeral container",

@@ -7,8 +7,8 @@ import dev.keelson.orchestrator.release.Release;
 /**
  * An admission plugin with its name.
  *
- * @param name as kube-apiserver's flags have it
- * @param standard whether it is on unless it is turned off
+ * @param name the name in kube-apiserver's flags
+ * @param standard whether it is enabled by default
  */
 record Plugin(String name, boolean standard, Mutator mutator, Checker checker) {
   private static final Mutator LEAVES_ALONE = _ -> { };
@@ -26,7 +26,7 @@ record Plugin(String name, boolean standard, Mutator mutator, Checker checker) {
     return new Plugin(name, true, plugin, plugin);
   }
 
-  /** In earlier releases flags can name the plugin, but it does nothing. */
+  /** Makes the plugin a no-op in releases before {@code first}; flags may still name it. */
   Plugin since(Release first, Release release) {
     return release.atLeast(first) ? this : new Plugin(name, standard, LEAVES_ALONE, ALLOWS);
   }

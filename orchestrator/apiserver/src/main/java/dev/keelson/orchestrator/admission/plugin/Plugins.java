@@ -22,12 +22,12 @@ public final class Plugins {
   private Plugins() {}
 
   /**
-   * Makes the plugins that are wanted.
+   * Creates the enabled plugins.
    *
-   * @param permission asks the authorizers
-   * @param random for the names of volumes
-   * @param extensions what users have configured by objects
-   * @throws IllegalArgumentException when a name is not that of a plugin
+   * @param permission checks permissions with the authorizers
+   * @param random generates the names of token volumes
+   * @param extensions the webhooks and policies
+   * @throws IllegalArgumentException if a plugin name is unknown
    */
   public static Admission standard(Lookup lookup, Permission permission, RandomGenerator random, Extensions extensions,
       Choice choice, Release release) {

@@ -54,7 +54,7 @@ public final class RoleEscalation implements Checker {
     return old.isPresent() && essence(old.get()).equals(essence(object));
   }
 
-  /** Without the fields that the garbage collector and the server itself change. */
+  /** Returns a copy without the fields that the garbage collector and the server itself change. */
   private static ApiObject essence(ObjectNode object) {
     var copy = ApiObject.of(object).copy();
     copy.editMetadata().removeOwnerReferences().removeFinalizers().removeManagedFields().removeResourceVersion()

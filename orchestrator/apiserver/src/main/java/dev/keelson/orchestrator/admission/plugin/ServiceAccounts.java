@@ -76,7 +76,7 @@ final class ServiceAccounts implements Mutator, Checker {
   private void admit(Review review, Pod pod) {
     var spec = pod.editSpec();
     if (pod.metadata().annotations().containsKey(MIRROR)) {
-      // The node made it from a file, and would see any change as a mistake.
+      // The node created the pod from a file, and would treat any change as an error.
       checkMirror(review, spec);
       return;
     }
@@ -132,7 +132,7 @@ final class ServiceAccounts implements Mutator, Checker {
         ? "serviceaccount \"" + name + "\" not found" : "invalid resource name \"" + name + "\": " + problems));
   }
 
-  /** The pod has the last word. */
+  /** The pod's setting overrides the service account's. */
   private static boolean mounts(ServiceAccount account, PodSpec spec) {
     return spec.automountServiceAccountToken().or(account::automountServiceAccountToken).orElse(true);
   }

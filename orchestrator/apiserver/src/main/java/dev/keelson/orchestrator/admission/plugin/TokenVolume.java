@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
 final class TokenVolume {
   private static final String PATH = "/var/run/secrets/kubernetes.io/serviceaccount";
   private static final String PREFIX = "kube-api-access-";
-  /** Letters that make no words (apimachinery's util/rand). */
+  /** No vowels, so that a suffix never spells a word (apimachinery's util/rand). */
   private static final String LETTERS = "bcdfghjklmnpqrstvwxz2456789";
   private static final int SUFFIX_LETTERS = 5;
   private static final int MODE = 0644;
@@ -31,7 +31,7 @@ final class TokenVolume {
     this.random = random;
   }
 
-  /** Adds the volume, unless all containers have something else in its place. */
+  /** Adds the volume, unless all containers already have a mount at its path. */
   void mount(PodSpec spec) {
     var name = existing(spec);
     var used = name.isEmpty() ? PREFIX + suffix() : name;

@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Adds tolerations to a pod and drops those that another includes, whose shorter time could still evict the pod. */
+/** Merges tolerations into a pod. Drops any that a wider one covers, since its shorter time could evict the pod. */
 final class TolerationMerge {
   private TolerationMerge() {}
 

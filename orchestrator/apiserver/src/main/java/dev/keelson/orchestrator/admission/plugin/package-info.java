@@ -1,9 +1,9 @@
 /**
  * The admission plugins of kube-apiserver, with the same names and order.
  *
- * <p>Enter at {@link dev.keelson.orchestrator.admission.plugin.Plugins}. A plugin is a small class without state: it
- * reads other objects through {@link dev.keelson.orchestrator.admission.Lookup}, and changes or rejects the object
- * under review. Larger plugins have their own packages beside this one.
+ * <p>Start at {@link dev.keelson.orchestrator.admission.plugin.Plugins}. A plugin is a small class without state that
+ * runs on the request's thread. It reads other objects through {@link dev.keelson.orchestrator.admission.Lookup}, and
+ * changes or rejects the object under review. Larger plugins have their own packages beside this one.
  *
  * <p>Must not know: HTTP, how objects are stored.
  */

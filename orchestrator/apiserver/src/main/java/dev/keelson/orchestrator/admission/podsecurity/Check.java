@@ -7,12 +7,12 @@ import java.util.Optional;
 interface Check {
   Optional<Finding> find(PodView pod);
 
-  /** Windows has no such thing, so its pods need not say anything. */
+  /** Skips the check for Windows pods, where the setting does not exist. */
   default Check exceptOnWindows() {
     return pod -> pod.isForWindows() ? Finding.NOTHING : find(pod);
   }
 
-  /** Means little in a pod with users of its own. */
+  /** Skips the check for pods with their own user namespace. */
   default Check exceptWithOwnUsers() {
     return pod -> pod.hasOwnUsers() ? Finding.NOTHING : find(pod);
   }

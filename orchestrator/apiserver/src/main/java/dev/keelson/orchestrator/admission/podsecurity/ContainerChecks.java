@@ -9,7 +9,7 @@ import java.util.function.Predicate;
 
 /** Checks for containers with special privileges. */
 final class ContainerChecks {
-  /** Those that container runtimes give by default. */
+  /** The capabilities that container runtimes grant by default. */
   private static final Set<String> USUAL = Set.of("AUDIT_WRITE", "CHOWN", "DAC_OVERRIDE", "FOWNER", "FSETID", "KILL",
       "MKNOD", "NET_BIND_SERVICE", "SETFCAP", "SETGID", "SETPCAP", "SETUID", "SYS_CHROOT");
 
@@ -62,7 +62,7 @@ final class ContainerChecks {
         : Finding.of("unrestricted capabilities", String.join("; ", details));
   }
 
-  /** The containers that add forbidden capabilities, for the message; empty if there are none. */
+  /** Returns the message about containers that add forbidden capabilities; empty if there are none. */
   private static String adding(PodView pod, Predicate<String> forbidden) {
     var bad = new ArrayList<String>();
     var names = new TreeSet<String>();

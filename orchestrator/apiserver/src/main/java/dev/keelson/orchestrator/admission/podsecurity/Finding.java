@@ -16,7 +16,7 @@ record Finding(String reason, String detail) {
     return Optional.of(new Finding(reason, detail));
   }
 
-  /** All of them, as a refusal lists them. */
+  /** Formats the findings for an error or a warning. */
   static String text(List<Finding> findings) {
     return findings.stream()
         .map(each -> each.reason + (each.detail.isEmpty() ? "" : " (" + each.detail + ")"))

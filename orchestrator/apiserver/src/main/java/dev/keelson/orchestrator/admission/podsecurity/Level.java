@@ -4,7 +4,7 @@ import java.util.Arrays;
 import java.util.Locale;
 import java.util.Optional;
 
-/** The levels of the standards, from privileged to restricted. */
+/** The levels of the Pod Security Standards, from privileged to restricted. */
 enum Level {
   PRIVILEGED,
   BASELINE,

@@ -12,7 +12,7 @@ import java.util.TreeMap;
 
 /** Validates a namespace's labels, and warns of existing pods that violate a stricter level. */
 final class NamespaceLabels {
-  /** More pods than this are not looked at; a namespace is not held up for them (kube-apiserver). */
+  /** The most pods that are checked, as in kube-apiserver, so that the update of a namespace stays fast. */
   private static final int PODS_MAX = 3_000;
 
   private final Lookup lookup;

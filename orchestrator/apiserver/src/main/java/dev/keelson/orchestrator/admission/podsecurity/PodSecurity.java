@@ -22,7 +22,7 @@ import java.util.Set;
  * level.
  */
 public final class PodSecurity implements Checker {
-  /** These do not change what a pod may do. */
+  /** The subresources that cannot change a pod's privileges. */
   private static final Set<String> OTHER_CONCERNS =
       Set.of("exec", "attach", "binding", "eviction", "log", "portforward", "proxy", "status");
 
@@ -97,7 +97,7 @@ public final class PodSecurity implements Checker {
         Refusals.internal("failed to lookup namespace \"" + namespace + "\"")));
   }
 
-  /** An update of a pod that exists matters when it brings another image or container. */
+  /** Whether the pod needs a check. An update does only if it changes an image or adds a container. */
   private static boolean isConcern(Review review, Pod pod) {
     return review.operation() != Operation.UPDATE
         || review.old(Pod.TYPE).filter(old -> images(pod.spec()).equals(images(old.spec()))).isEmpty();

@@ -20,7 +20,7 @@ record PodView(ObjectMeta metadata, PodSpec spec) {
     return Containers.all(spec);
   }
 
-  /** The names of the containers whose own security context is bad. */
+  /** Returns the names of the containers whose own security context is bad. */
   List<String> named(Predicate<SecurityContext> bad) {
     return containers().stream().filter(each -> bad.test(each.securityContext())).map(Container::name).toList();
   }
@@ -30,12 +30,12 @@ record PodView(ObjectMeta metadata, PodSpec spec) {
     return Wording.setters(bad.test(security()), named(bad));
   }
 
-  /** What the pod sets for all its containers: the fields that its security context has in common with theirs. */
+  /** Returns the fields of the pod's security context that also exist in a container's. */
   SecurityContext security() {
     return SecurityContext.of(spec.securityContext().json());
   }
 
-  /** Of the pod and of each container. */
+  /** Returns the security contexts of the pod and of each container. */
   Stream<SecurityContext> securityContexts() {
     return Stream.concat(Stream.of(security()), containers().stream().map(Container::securityContext));
   }
@@ -44,7 +44,7 @@ record PodView(ObjectMeta metadata, PodSpec spec) {
     return spec.os().name().equals("windows");
   }
 
-  /** Whether its users are not those of the node, so that being root in it means little. */
+  /** Whether the pod has its own user namespace, so that its root is not root on the node. */
   boolean hasOwnUsers() {
     return !spec.hostUsers().orElse(true);
   }

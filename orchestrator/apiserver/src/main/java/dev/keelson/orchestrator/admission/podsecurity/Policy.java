@@ -9,7 +9,7 @@ import java.util.List;
 /**
  * The levels that a namespace's labels select for enforcing, auditing and warning.
  *
- * @param errors labels that say nothing sensible
+ * @param errors one for each label with an invalid value
  */
 record Policy(Standard enforce, Standard audit, Standard warn, List<FieldError> errors) {
   static final String PREFIX = "pod-security.kubernetes.io/";

@@ -15,7 +15,6 @@ final class ProfileChecks {
   private static final Set<String> CONFINED = Set.of("RuntimeDefault", "Localhost");
   private static final Set<String> CONTAINER_TYPES =
       Set.of("", "container_t", "container_init_t", "container_kvm_t");
-  /** Since 1.31. */
   private static final String ENGINE_TYPE = "container_engine_t";
   private static final int ENGINE_SINCE = 31;
   private static final String APP_ARMOR_PREFIX = "container.apparmor.security.beta.kubernetes.io/";
@@ -71,7 +70,7 @@ final class ProfileChecks {
         setters + " set forbidden securityContext.seLinuxOptions: " + String.join("; ", faults));
   }
 
-  /** Before 1.19 there were annotations only. */
+  /** Checks the annotations that selected seccomp profiles before Kubernetes 1.19. */
   static Optional<Finding> seccompAnnotations(PodView pod) {
     var forbidden = new TreeSet<String>();
     var keys = new ArrayList<>(List.of(SECCOMP_POD));

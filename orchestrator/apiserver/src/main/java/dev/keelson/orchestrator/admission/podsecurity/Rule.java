@@ -3,8 +3,8 @@ package dev.keelson.orchestrator.admission.podsecurity;
 /**
  * A check with the versions for which it applies. A later rule with the same id replaces an earlier one.
  *
- * @param since the minor version
- * @param instead the id of the baseline's rule that is left out, because this one is stricter; may be empty
+ * @param since the first minor version of Kubernetes with this rule
+ * @param instead the id of the baseline rule that this stricter rule replaces; may be empty
  */
 record Rule(String id, Level level, int since, Check check, String instead) {
   static Rule baseline(String id, int since, Check check) {

@@ -51,14 +51,14 @@ final class Rules {
   private final int minorMax;
 
   /**
-   * Versions after the release mean that release. With 1.32 emulated they do not: Keelson's releases that reported
-   * 1.32 had all of these rules.
+   * Caps the policy version at the emulated release. There is no cap for 1.32, because the Keelson releases that
+   * reported 1.32 had all of these rules.
    */
   Rules(Release release) {
     minorMax = release.atLeast(Release.V1_33) ? release.minor() : Standard.LATEST;
   }
 
-  /** What is wrong with the pod: first by the rules of the baseline, by id, then by the restricted ones. */
+  /** Returns the pod's violations: baseline rules first, then restricted ones, each sorted by id. */
   List<Finding> find(Standard standard, PodView pod) {
     return of(standard.at(Math.min(standard.minor(), minorMax))).stream().map(rule -> rule.check().find(pod))
         .flatMap(Optional::stream).toList();

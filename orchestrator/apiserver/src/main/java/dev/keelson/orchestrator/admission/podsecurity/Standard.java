@@ -5,14 +5,14 @@ import java.util.Optional;
 /**
  * A level in a given version of Kubernetes.
  *
- * @param minor of version 1; {@link #LATEST} for those of today
+ * @param minor the x of v1.x, or {@link #LATEST}
  */
 record Standard(Level level, int minor) {
   static final int LATEST = Integer.MAX_VALUE;
   static final String EXPECTED = "must be \"latest\" or \"v1.x\"";
   static final Standard NONE = new Standard(Level.PRIVILEGED, LATEST);
 
-  /** So many digits are enough for any version, and fit into a number. */
+  /** Enough for any version, and few enough for an int. */
   private static final int DIGITS_MAX = 6;
 
   /** Reads {@code latest} or {@code v1.24}. */
@@ -34,7 +34,7 @@ record Standard(Level level, int minor) {
     return new Standard(level, otherMinor);
   }
 
-  /** {@code restricted:latest}. */
+  /** Returns for example {@code restricted:latest}. */
   @Override
   public String toString() {
     return level.text() + ":" + (minor == LATEST ? "latest" : "v1." + minor);

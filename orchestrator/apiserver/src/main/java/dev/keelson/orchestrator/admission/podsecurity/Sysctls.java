@@ -6,7 +6,7 @@ import java.util.Optional;
 
 /** Allows only kernel parameters that are separate for each pod. */
 final class Sysctls {
-  /** Since which minor version they may. */
+  /** The minor version from which each sysctl is allowed. */
   private static final Map<String, Integer> ALLOWED_SINCE = Map.ofEntries(
       Map.entry("kernel.shm_rmid_forced", 0),
       Map.entry("net.ipv4.ip_local_port_range", 0),

@@ -16,7 +16,7 @@ import java.util.Optional;
 final class Templates {
   private Templates() {}
 
-  /** Empty for other kinds, and for objects without a template. */
+  /** Returns empty for other kinds, and for objects without a template. */
   static Optional<PodView> of(String qualified, JsonNode object) {
     var template = switch (qualified) {
       case "podtemplates" -> PodTemplate.of(object).template();

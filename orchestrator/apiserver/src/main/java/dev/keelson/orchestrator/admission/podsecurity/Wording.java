@@ -9,22 +9,22 @@ import java.util.stream.Collectors;
 final class Wording {
   private Wording() {}
 
-  /** {@code "a", "b"}; nothing in them is escaped, as with kube-apiserver. */
+  /** Returns {@code "a", "b"}. As in kube-apiserver, nothing is escaped. */
   static String quoted(Collection<String> items) {
     return items.stream().map(item -> '"' + item + '"').collect(Collectors.joining(", "));
   }
 
-  /** The word, with an s unless there is one. */
+  /** Returns the word in the plural, unless there is exactly one item. */
   static String count(String word, Collection<String> items) {
     return items.size() == 1 ? word : word + "s";
   }
 
-  /** {@code containers "a", "b"}. */
+  /** Returns for example {@code containers "a", "b"}. */
   static String containers(Collection<String> names) {
     return count("container", names) + " " + quoted(names);
   }
 
-  /** {@code pod and container "a"}; empty when it is none of them. */
+  /** Returns for example {@code pod and container "a"}; empty if there is nothing to name. */
   static String setters(boolean pod, Collection<String> containers) {
     var setters = new ArrayList<String>();
     if (pod) {
@@ -36,7 +36,6 @@ final class Wording {
     return String.join(" and ", setters);
   }
 
-  /** The verb that agrees with the number. */
   static String use(List<String> users) {
     return users.size() == 1 ? "uses" : "use";
   }

@@ -14,10 +14,10 @@ import java.util.Map;
 import java.util.function.Function;
 
 /**
- * What a policy adds to audit events. Its expressions run only for requests that are recorded. They have a budget of
- * their own and never reject a write, so that the audit policy does not affect what is admitted.
+ * Adds a policy's annotations to audit events. The expressions run only for requests that are recorded. They have a
+ * budget of their own and never reject a write, so that the audit policy does not affect what is admitted.
  *
- * @param expressions by the key of their annotation
+ * @param expressions the value expression of each annotation key
  */
 record AuditAnnotations(String policy, Map<String, Expression> expressions) {
   private static final int VALUE_MAX = 10 << 10;
@@ -51,7 +51,7 @@ record AuditAnnotations(String policy, Map<String, Expression> expressions) {
     }
   }
 
-  /** A validation has failed, and its binding has the action Audit. */
+  /** Records a failed validation whose binding has the action Audit. */
   void failure(ValidatingAdmissionPolicyBinding binding, int index, String message) {
     var failures = JsonNodeFactory.instance.arrayNode();
     failures.addObject().put("message", message).put("policy", policy).put("binding", binding.name())

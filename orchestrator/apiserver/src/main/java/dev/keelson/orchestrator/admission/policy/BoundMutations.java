@@ -35,7 +35,7 @@ public final class BoundMutations {
     return bindings.isEmpty();
   }
 
-  /** Ordered by the names of policies, then of bindings. */
+  /** Returns all bound policies, sorted by policy name, then by binding name. */
   List<Bound> all() {
     var all = new ArrayList<Bound>();
     for (var binding : bindings.values()) {

@@ -63,7 +63,7 @@ record CompiledMutation(Expression expression, boolean isJsonPatch) {
     return Merge.of(object.deepCopy(), configuration, shape);
   }
 
-  /** Merging would replace such a value as a whole, and so delete what the client has set in it. */
+  /** Collects the paths of atomic values. A merge would replace them whole, deleting what the client has set. */
   private static void findAtomics(String path, JsonNode value, FieldType type, List<String> found) {
     if (value.isContainerNode() && type.atomic()) {
       found.add(path);

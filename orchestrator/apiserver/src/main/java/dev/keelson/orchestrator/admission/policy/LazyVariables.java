@@ -9,14 +9,19 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** The variables of a policy, evaluated on first use, so that an unused one cannot fail. Owned by one evaluation. */
+/**
+ * The variables of a policy, evaluated on first use, so that an unused one cannot fail. One request's thread uses an
+ * instance.
+ */
 final class LazyVariables extends AbstractMap<String, Object> {
   private final Map<String, Expression> expressions;
   private final Map<String, Object> circumstances;
   private final Budget budget;
   private final Map<Expression, Object> known = new HashMap<>();
 
-  /** @param circumstances among them this map itself: variables may use those before them */
+  /**
+   * @param circumstances all CEL variables, including this map, because a variable may use earlier ones
+   */
   LazyVariables(Map<String, Expression> expressions, Map<String, Object> circumstances, Budget budget) {
     this.expressions = expressions;
     this.circumstances = circumstances;

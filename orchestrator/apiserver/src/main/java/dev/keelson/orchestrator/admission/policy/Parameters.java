@@ -14,14 +14,16 @@ import java.util.Optional;
 /** Finds the parameter objects of a policy binding. */
 record Parameters(Lookup lookup) {
   /**
-   * What was found.
+   * The result of the search.
    *
-   * @param found the policy is evaluated with each; an empty one stands for null
+   * @param found the parameter objects, with each of which the policy is evaluated; an empty element stands for null
    * @param error why the binding cannot be evaluated; the policy's failurePolicy decides what follows
    */
   record Found(List<Optional<ObjectNode>> found, Optional<String> error) {}
 
-  /** @param namespace of the write; parameters are there, unless the reference names another one */
+  /**
+   * @param namespace the write's namespace, which is searched unless the reference names another
+   */
   Found of(ParamKind kind, ParamRef reference, String namespace) {
     if (!kind.isPresent() || !reference.isPresent()) {
       return new Found(List.of(Optional.empty()), Optional.empty());

@@ -22,8 +22,8 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentSkipListMap;
 
 /**
- * Checks writes against the cluster's policies and their bindings. One thread updates the policies; any thread may use
- * them.
+ * Checks writes against the cluster's ValidatingAdmissionPolicies and their bindings. Thread-safe: watches update the
+ * policies while request threads evaluate them.
  */
 public final class Policies implements Checker {
   private final Lookup lookup;
@@ -31,13 +31,15 @@ public final class Policies implements Checker {
   private final Map<String, Policy> policies = new ConcurrentSkipListMap<>();
   private final Map<String, ValidatingAdmissionPolicyBinding> bindings = new ConcurrentSkipListMap<>();
 
-  /** @param authorizer answers what expressions ask */
+  /**
+   * @param authorizer evaluates permission checks in expressions
+   */
   public Policies(Lookup lookup, Authorizer authorizer) {
     this.lookup = lookup;
     this.authorizer = authorizer;
   }
 
-  /** A policy is there, or is another one now. */
+  /** Adds or replaces a policy. */
   public void put(ValidatingAdmissionPolicy policy) {
     policies.put(policy.name(), Policy.of(policy));
   }

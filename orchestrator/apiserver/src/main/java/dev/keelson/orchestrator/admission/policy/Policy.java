@@ -71,7 +71,7 @@ record Policy(
         spec.failurePolicy() != FailurePolicyType.IGNORE);
   }
 
-  /** With the policy's own variables, each evaluated when it is first asked for. */
+  /** Returns the CEL variables plus the policy's own, which are evaluated on first use. */
   Map<String, Object> with(Map<String, Object> circumstances, Budget budget) {
     var all = new HashMap<>(circumstances);
     all.put("variables", new LazyVariables(variables, all, budget));

@@ -30,9 +30,9 @@ public final class PolicyExpressions {
   private PolicyExpressions() {}
 
   /**
-   * What is wrong with them.
+   * Validates the expressions of a ValidatingAdmissionPolicy.
    *
-   * @param old absent when the policy is new; what it says as well is not judged again
+   * @param old absent if the policy is new; an unchanged spec is not validated again
    */
   public static List<FieldError> errors(
       ValidatingAdmissionPolicy policy, ValidatingAdmissionPolicy old, Release release) {
@@ -43,7 +43,7 @@ public final class PolicyExpressions {
     return expressions.errors;
   }
 
-  /** The same for a MutatingAdmissionPolicy. */
+  /** Validates the expressions of a MutatingAdmissionPolicy. */
   public static List<FieldError> ofMutating(
       MutatingAdmissionPolicy policy, MutatingAdmissionPolicy old, Release release) {
     var expressions = new PolicyExpressions();
@@ -107,14 +107,14 @@ public final class PolicyExpressions {
     }
   }
 
-  /** Checks the match conditions, and returns their language. */
+  /** Checks the match conditions, and returns their CEL environment. */
   private Language conditions(List<MatchCondition> conditions, ParamKind parameters, Language strict) {
     var language = parameters.isPresent() ? strict.with(Map.of(Vocabulary.PARAMETERS, Declared.ANY)) : strict;
     check("matchConditions", conditions.stream().map(MatchCondition::expression), "expression", "bool", language);
     return language;
   }
 
-  /** Checks the variables, and returns the language that has them. */
+  /** Checks the variables, and returns the CEL environment that declares them. */
   private Language variables(List<Variable> declared, Language language) {
     var variables = new Variables(language);
     for (int i = 0; i < declared.size(); i++) {

@@ -26,7 +26,6 @@ import java.util.stream.Stream;
  * the policy's status; the policy is still in force.
  */
 public final class TypeCheck {
-  /** So many kinds are looked at. */
   private static final int KINDS_MAX = 10;
 
   private final Supplier<Registry> registry;
@@ -35,7 +34,7 @@ public final class TypeCheck {
     this.registry = registry;
   }
 
-  /** Empty when all is well, and for a policy that names no kinds. */
+  /** Returns the type errors of the policy's expressions; none if the policy names no resources. */
   public List<ExpressionWarning> warnings(ValidatingAdmissionPolicy policy) {
     var spec = policy.spec();
     var warnings = new ArrayList<ExpressionWarning>();
@@ -68,7 +67,7 @@ public final class TypeCheck {
     }
   }
 
-  /** Of rules without wildcards; subresources have kinds of their own. */
+  /** Returns the resources that the rules name without wildcards. Skips subresources, whose kinds may differ. */
   private List<Resource> kinds(List<NamedRuleWithOperations> rules) {
     return rules.stream().flatMap(rule -> names(rule.apiGroups()).flatMap(group ->
             names(rule.apiVersions()).flatMap(version -> rule.resources().stream()

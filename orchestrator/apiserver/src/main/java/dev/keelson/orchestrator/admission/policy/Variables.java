@@ -8,7 +8,9 @@ import dev.keelson.orchestrator.types.admissionregistration.v1.Variable;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** The types of a policy's variables. Each may use the previous ones. Owned by one check. */
+/**
+ * The types of a policy's variables. Each may use the previous ones. One thread uses an instance, for one validation.
+ */
 final class Variables {
   private final Map<String, Declared> known = new LinkedHashMap<>();
   private Language language;
@@ -22,7 +24,9 @@ final class Variables {
     language = language.with(Map.of(Vocabulary.VARIABLES, Declared.object("kubernetes.variables", known, 2)));
   }
 
-  /** @throws BadExpression when its expression is none; it may be anything then */
+  /**
+   * @throws BadExpression if the expression is invalid; the variable is then declared with any type
+   */
   void add(Variable variable) {
     var name = variable.name();
     known.put(name, Declared.ANY);
@@ -33,7 +37,7 @@ final class Variables {
     }
   }
 
-  /** One whose expression is none may be anything. */
+  /** Like {@link #add}, but ignores an invalid expression. */
   void tryAdd(Variable variable) {
     try {
       add(variable);

@@ -1,8 +1,8 @@
 /**
  * Policies that users write as expressions (ValidatingAdmissionPolicy and MutatingAdmissionPolicy).
  *
- * <p>Enter at {@link dev.keelson.orchestrator.admission.policy.Policies} and {@code MutatingPolicies}. A watch
- * replaces them in concurrent maps; what one evaluation finds out belongs to the request's thread.
+ * <p>Start at {@link dev.keelson.orchestrator.admission.policy.Policies} and {@code MutatingPolicies}. Watches keep the
+ * compiled policies in concurrent maps, and request threads evaluate them.
  *
  * <p>Must not know: HTTP, storage.
  */

@@ -8,7 +8,10 @@ import java.util.HashSet;
 
 /** How much of one quota a write uses. */
 record Charge(Review review, Amounts usage) {
-  /** The quota with this on its account, or the argument itself when it limits none of it; refuses what is too much. */
+  /**
+   * Returns a copy of the quota with the usage added, or the quota itself if it limits none of these resources. Rejects
+   * the write if it would exceed the quota.
+   */
   ResourceQuota to(ResourceQuota quota) {
     var hard = Amounts.of(quota.status().hard());
     var used = Amounts.of(quota.status().used());

@@ -30,7 +30,7 @@ import java.util.TreeSet;
  */
 public final class ResourceQuotas implements Checker {
   private static final String QUOTAS = "resourcequotas";
-  /** They come and go by themselves. */
+  /** Events are not counted, because they are created and expire automatically. */
   private static final Set<String> FREE = Set.of("events", "events.events.k8s.io");
 
   private final Lookup lookup;
@@ -63,7 +63,10 @@ public final class ResourceQuotas implements Checker {
         .flatMap(_ -> lookup.view(DeviceClass.TYPE, "", name));
   }
 
-  /** The pod's status does not name a new claim yet, so only a user who may record it there is believed. */
+  /**
+   * Returns the pod that owns a claim. Its status does not list a new claim yet, so the owner is only trusted if the
+   * user may patch that status.
+   */
   private Optional<Pod> servedPod(Review review, ResourceClaim claim) {
     var namespace = review.subject().namespace();
     return DeviceClaimLookup.owner(claim, name -> lookup.sureView(Pod.TYPE, namespace, name))
@@ -117,7 +120,7 @@ public final class ResourceQuotas implements Checker {
     var used = Amounts.of(quota.status().used());
     // During an upgrade, an older controller reports no usage for device classes. That must not block every pod.
     if (covered.stream().anyMatch(name -> !used.names().contains(name) && !name.contains(PodClaims.CLASS_RESOURCE))) {
-      // The quota controller has not counted yet what there is.
+      // The quota controller has not computed the usage yet.
       throw review.forbidden("status unknown for quota: " + quota.name() + ", resources: "
           + String.join(",", new TreeSet<>(covered)));
     }

@@ -4,7 +4,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Optional;
 
-/** This server's calls of one webhook that have failed since its last response. Any thread. */
+/** Tracks this server's failed calls to one webhook since the webhook last responded. Thread-safe. */
 public final class FailedCalls {
   private final InstantSource clock;
   private volatile Optional<Outage> outage = Optional.empty();

@@ -33,8 +33,8 @@ import java.util.stream.Stream;
  * A webhook: the server to call, and the writes that it applies to (MutatingWebhook, ValidatingWebhook).
  *
  * @param configuration the name of the object that defines it
- * @param definition also of a validating webhook, which lacks only the reinvocation policy
- * @param ids names for questions, each given once
+ * @param definition the webhook's settings; a validating webhook has the same, except for the reinvocation policy
+ * @param ids generates the UIDs of AdmissionReviews
  */
 record Webhook(
     String configuration, MutatingWebhook definition, MatchScope interest, Optional<MatchConditions> conditions,
@@ -60,7 +60,7 @@ record Webhook(
     return definition.failurePolicy() != FailurePolicyType.IGNORE;
   }
 
-  /** The version in which it wants to get the write; empty if it does not apply. */
+  /** Returns the resource version in which to send the write; empty if the webhook does not apply. */
   Optional<Resource> form(Review review, Lookup lookup, Authorizer authorizer) {
     return interest.of(review, lookup)
         .filter(form -> isAskedFor(ConvertedReview.as(form, review, lookup.forms()), authorizer));
@@ -78,10 +78,10 @@ record Webhook(
   }
 
   /**
-   * Asks, and returns the answer if the write may go on.
+   * Calls the webhook and returns its response if it allows the write.
    *
-   * @return empty when there was no answer and none is needed
-   * @throws Refusal when the server says no, or nothing although it has to
+   * @return empty if the call failed and the failure policy is Ignore
+   * @throws Refusal if the webhook denies the write, or the call failed and the failure policy is Fail
    */
   Optional<JsonNode> ask(Review review, Caller caller) {
     var effects = definition.sideEffects();
@@ -128,7 +128,7 @@ record Webhook(
     return question;
   }
 
-  /** In the words of the server, if it has any. */
+  /** Builds the error for a denied write, with the webhook's own message if it sent one. */
   private Refusal denied(JsonNode status) {
     var by = "admission webhook \"" + name() + "\" denied the request";
     var message = status.path("message").asText();

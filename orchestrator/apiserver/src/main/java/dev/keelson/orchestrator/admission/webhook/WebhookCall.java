@@ -12,7 +12,7 @@ import dev.keelson.orchestrator.audit.AuditLevel;
  * @param round 1 for a reinvocation, otherwise 0
  */
 record WebhookCall(Webhook webhook, int round, int index) {
-  /** The webhook has failed, and its failure policy is Ignore. */
+  /** Records that the call failed and was ignored, because its failure policy is Ignore. */
   void auditFailedOpen(String phase) {
     annotate("failed-open." + phase, webhook.name());
   }
@@ -23,7 +23,7 @@ record WebhookCall(Webhook webhook, int round, int index) {
     }
   }
 
-  /** A patch has parts of the object, so it needs the level that records objects. */
+  /** Records the patch. It contains parts of the object, so this needs the audit level Request. */
   void auditPatch(JsonNode patch) {
     if (AuditContext.current().records(AuditLevel.REQUEST) && !patch.isEmpty()) {
       annotate("patch", names().<ObjectNode>set("patch", patch).put("patchType", "JSONPatch").toString());

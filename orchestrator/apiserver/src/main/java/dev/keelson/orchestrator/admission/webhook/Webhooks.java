@@ -17,7 +17,7 @@ import java.util.function.Supplier;
 
 /**
  * The webhooks of all configurations of one kind, in the order in which they are called: by the name of their
- * configuration, then by their position in it. One thread updates them; any thread may use them.
+ * configuration, then by their position in it. Thread-safe: a watch updates them while request threads call them.
  */
 public final class Webhooks {
   private final Map<String, List<Webhook>> configurations = new ConcurrentSkipListMap<>();
@@ -27,10 +27,10 @@ public final class Webhooks {
   private final InstantSource clock;
 
   /**
-   * There are none yet.
+   * Creates an empty set of webhooks.
    *
-   * @param authorizer answers what conditions ask
-   * @param ids names for questions, each given once
+   * @param authorizer evaluates permission checks in match conditions
+   * @param ids generates the UIDs of AdmissionReviews
    */
   public Webhooks(Lookup lookup, Authorizer authorizer, Supplier<String> ids, InstantSource clock) {
     this.lookup = lookup;
@@ -48,22 +48,22 @@ public final class Webhooks {
     configurations.remove(configuration.name());
   }
 
-  /** Empty if the last call got a response, or if there was none since the configuration changed. */
+  /** Returns a webhook's outage; empty if its last call succeeded or it was not called since its last change. */
   public Optional<FailedCalls.Outage> outage(String configuration, String name) {
     return configurations.getOrDefault(configuration, List.of()).stream().filter(each -> each.name().equals(name))
         .findFirst().flatMap(each -> each.failures().outage());
   }
 
-  /** A matching webhook, with the version in which it wants to get the write. */
+  /** A matching webhook, with the version in which to send it the write. */
   record Interested(Webhook webhook, Resource form) {}
 
-  /** The webhooks that may see a write, whether they apply to it or not. */
+  /** Returns all webhooks, matching or not, or none if the write is exempt. */
   List<Webhook> all(Review review) {
     return configurations.isEmpty() || ExemptWrites.fromWebhooks(review)
         ? List.of() : configurations.values().stream().flatMap(List::stream).toList();
   }
 
-  /** Empty if the webhook does not apply to the write as it is now. */
+  /** Matches a webhook against the current state of the write; empty if it does not apply. */
   Optional<Interested> interest(Webhook webhook, Review review) {
     return webhook.form(review, lookup, authorizer).map(form -> new Interested(webhook, form));
   }

@@ -1,8 +1,8 @@
 /**
- * Admission webhooks: servers of users that can change or reject a write.
+ * Admission webhooks: external servers that can change or reject a write.
  *
- * <p>Enter at {@link dev.keelson.orchestrator.admission.webhook.Webhooks}. A watch replaces them in a concurrent map;
- * requests read them, and note failed calls.
+ * <p>Start at {@link dev.keelson.orchestrator.admission.webhook.Webhooks}. A watch keeps the webhooks in a concurrent
+ * map. Request threads call them and record failed calls.
  *
  * <p>Must not know: storage.
  */

@@ -8,9 +8,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 
-/**
- * What a node may write to its own Node object: no taints and owners, and no labels that influence which pods it gets.
- */
+/** Restricts a node's writes to its own Node: it may not change taints, owners or protected labels. */
 final class NodeObjects {
   private static final String RESTRICTED = "node-restriction.kubernetes.io";
   /** Labels that a node agent sets (k8s.io/kubelet's well-known labels). */
@@ -52,7 +50,7 @@ final class NodeObjects {
     if (!object.spec().taints().equals(old.spec().taints())) {
       throw review.forbidden("node \"" + node + "\" is not allowed to modify taints");
     }
-    // The garbage collector takes away what has an owner that is not there: so a node could delete itself.
+    // With an owner that does not exist, a node could have the garbage collector delete it.
     if (!object.metadata().ownerReferences().equals(old.metadata().ownerReferences())) {
       throw review.forbidden("node \"" + node + "\" is not allowed to modify ownerReferences");
     }

@@ -14,7 +14,7 @@ import dev.keelson.orchestrator.types.meta.v1.OwnerReference;
 import java.util.List;
 import java.util.Optional;
 
-/** What a node may do with pods: report the status of its own, delete them, and create mirrors of static pods. */
+/** Restricts a node to creating mirror pods, and to deleting, evicting and updating the status of its own pods. */
 final class NodePods {
   private static final String MIRROR = "kubernetes.io/config.mirror";
 

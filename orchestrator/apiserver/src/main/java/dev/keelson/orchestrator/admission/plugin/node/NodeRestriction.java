@@ -79,7 +79,7 @@ public final class NodeRestriction implements Mutator {
     }
   }
 
-  /** The parts of a claim that a node must not change. */
+  /** Returns the parts of a claim that a node must not change. */
   private static PersistentVolumeClaim protectedParts(PersistentVolumeClaim claim) {
     var rest = claim.copy();
     rest.editMetadata().removeResourceVersion().removeManagedFields();
@@ -102,7 +102,7 @@ public final class NodeRestriction implements Mutator {
     }
   }
 
-  /** An approver that trusts the requests of nodes would otherwise give one the identity of another. */
+  /** Without this check, an approver that trusts nodes would issue one node the certificate of another. */
   private static void checkSigningRequest(Review review) {
     if (review.operation() != Operation.CREATE) {
       return;

@@ -15,7 +15,7 @@ import java.util.Locale;
 final class NodeSlices {
   private NodeSlices() {}
 
-  /** The node name and the pool of a slice are immutable, so the stored one decides where there is one. */
+  /** Checks the stored slice if there is one, because a slice's node name and pool are immutable. */
   static void check(Review review, String node, Lookup lookup) {
     var spec = review.old().or(review::object).map(ResourceSlice::of).orElseThrow().spec();
     if (!spec.nodeName().orElse("").equals(node)) {

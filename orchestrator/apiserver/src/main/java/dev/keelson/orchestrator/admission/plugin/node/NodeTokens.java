@@ -13,8 +13,8 @@ import dev.keelson.orchestrator.user.Names;
 import java.util.Optional;
 
 /**
- * Restricts the service account tokens that a node gets: those of pods that run on it, bound to the pod, and those of
- * the one account that its agent uses for the pod network.
+ * Restricts a node to two kinds of service account token: tokens bound to one of its pods, and tokens of the account
+ * that its agent uses for the pod network.
  */
 final class NodeTokens {
   /** The lifetime that the agent requests. */
@@ -43,7 +43,7 @@ final class NodeTokens {
     }
   }
 
-  /** Binds the token to the Node, so that deleting that revokes it. Before a node registers, it gets a short one. */
+  /** Binds the token to the Node, so that it is revoked with the Node. An unregistered node gets a short-lived one. */
   private void restrictAgentToken(Review review, String node, TokenRequestSpec spec) {
     var token = "node requested token of \"" + review.subject().name() + "\"";
     if (spec.expirationSeconds().orElse(0) > AGENTS_SECONDS_MAX) {

@@ -1,8 +1,8 @@
 /**
  * The admission plugin {@code NodeRestriction}: a node may only change itself and its own pods.
  *
- * <p>Enter at {@link dev.keelson.orchestrator.admission.plugin.node.NodeRestriction}; it has one class for each kind of
- * object. No state.
+ * <p>Start at {@link dev.keelson.orchestrator.admission.plugin.node.NodeRestriction}; it delegates to one class for
+ * each kind of object. The classes are stateless and run on the request's thread.
  *
  * <p>Must not know: the other plugins, HTTP, how objects are stored.
  */
