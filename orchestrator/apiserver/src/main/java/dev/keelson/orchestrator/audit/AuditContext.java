@@ -5,7 +5,8 @@ import dev.keelson.orchestrator.user.User;
 
 /**
  * Collects the facts of one request for its audit events. It is bound to the thread that serves the request, so that
- * authorization and admission need no parameter for it. This class itself records nothing.
+ * authorization and admission need no parameter for it. This base class records nothing; it is used when auditing is
+ * off.
  */
 public class AuditContext {
   /** The annotation with the authorizers' decision. */
@@ -16,7 +17,7 @@ public class AuditContext {
 
   protected AuditContext() {}
 
-  /** The context of the request that this thread serves. */
+  /** Returns the context of the request that this thread serves. */
   public static AuditContext current() {
     return CURRENT.orElse(NONE);
   }
@@ -32,16 +33,16 @@ public class AuditContext {
   }
 
   /**
-   * The user whose credentials the request has. Only the first call counts.
+   * Records the user whose credentials the request has. Only the first call counts.
    *
    * @throws dev.keelson.orchestrator.status.Refusal 500 if the request must not be served without an audit event
    */
   public void authenticated(User user) {}
 
-  /** The constraint is the verb that allowed a constrained impersonation, and otherwise empty. */
+  /** Records the impersonated user. The constraint is the verb that allowed a constrained impersonation, or empty. */
   public void impersonated(User user, String constraint) {}
 
-  /** The authorizers' decision about the request itself. */
+  /** Records the authorizers' decision about the request itself. */
   public final void authorized(boolean allowed, String reason) {
     annotate(DECISION, allowed ? "allow" : "forbid");
     annotate("authorization.k8s.io/reason", reason);
@@ -50,25 +51,25 @@ public class AuditContext {
   /** Adds an annotation. The first value of a key is kept. */
   public void annotate(String key, String value) {}
 
-  /** The decoded body of the request. The caller may change it afterwards. */
+  /** Records the decoded body of the request. The caller may change it afterwards. */
   public void requestObject(JsonNode object) {}
 
-  /** The body of the response, before {@link #responding}. */
+  /** Records the body of the response. Must be called before {@link #responding}. */
   public void responseObject(JsonNode object) {}
 
-  /** The response has a body that is too large to be recorded. */
+  /** Notes that the response body is too large to be recorded. */
   public void responseTooLarge() {}
 
-  /** Serving the request has thrown an exception that is no refusal. */
+  /** Notes that serving the request has thrown an exception other than a Refusal. */
   public void failed(Throwable unexpected) {}
 
   /**
-   * The response is about to be sent. Only the first call counts. Any thread.
+   * Notes that the response is about to be sent. Only the first call counts. Any thread may call it.
    *
-   * @param whole false if the body follows piece by piece
+   * @param whole false if the body is streamed
    */
   public void responding(int code, boolean whole) {}
 
-  /** The end of a body that went piece by piece is about to be sent. */
+  /** Notes that a streamed response is about to end. */
   public void responseEnding() {}
 }

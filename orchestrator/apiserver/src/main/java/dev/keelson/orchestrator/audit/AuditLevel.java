@@ -17,7 +17,7 @@ public enum AuditLevel {
     return compareTo(other) >= 0;
   }
 
-  /** As in policies and events. */
+  /** Returns the name used in policies and events. */
   @Override
   public String toString() {
     return text;

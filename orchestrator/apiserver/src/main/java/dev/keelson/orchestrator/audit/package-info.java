@@ -1,7 +1,8 @@
 /**
- * What the parts of the server tell the audit log about the request that they serve.
+ * The interface through which the server's components report facts about a request to the audit log.
  *
- * <p>Enter at {@link dev.keelson.orchestrator.audit.AuditContext}. A context belongs to one request.
+ * <p>Start at {@link dev.keelson.orchestrator.audit.AuditContext}. Each request has its own context, bound to its
+ * thread.
  *
  * <p>Must not know: the policy, the format of events, where they go.
  */

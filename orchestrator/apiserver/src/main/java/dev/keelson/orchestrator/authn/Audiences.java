@@ -4,11 +4,11 @@ import dev.keelson.base.GoQuote;
 import dev.keelson.orchestrator.user.BadCredentials;
 import java.util.List;
 
-/** The audiences of a token. */
+/** Compares the audiences of a token with the accepted ones. */
 public final class Audiences {
   private Audiences() {}
 
-  /** The intersection, in the order of {@code asking}. */
+  /** Returns the intersection, in the order of {@code asking}. */
   static List<String> common(List<String> asking, List<String> meant) {
     return asking.stream().filter(meant::contains).distinct().toList();
   }

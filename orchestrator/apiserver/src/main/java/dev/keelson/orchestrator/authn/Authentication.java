@@ -13,7 +13,7 @@ import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Finds the user of a request: by front proxy, certificate or token, otherwise anonymous. Any thread. */
+/** Finds the user of a request: by front proxy, certificate or token, otherwise anonymous. Thread-safe. */
 public final class Authentication {
   private static final Logger LOG = LoggerFactory.getLogger(Authentication.class);
 
@@ -27,7 +27,7 @@ public final class Authentication {
    * Combines the authenticators.
    *
    * @param apiAudiences accepted audiences of tokens ({@code --api-audiences}; by default the issuers)
-   * @param anonymousPaths those that need no credentials
+   * @param anonymousPaths matches the paths that need no credentials
    */
   public Authentication(FrontProxyUsers proxied, ClientCertificates certificates, Tokens tokens,
       List<String> apiAudiences, Predicate<String> anonymousPaths) {

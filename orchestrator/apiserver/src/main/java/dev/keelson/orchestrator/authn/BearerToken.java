@@ -29,7 +29,7 @@ public final class BearerToken {
         .map(protocol -> decode(protocol.substring(SUBPROTOCOL.length())));
   }
 
-  /** The offered WebSocket protocols without the token; empty if none remain. */
+  /** Returns the offered WebSocket protocols without the token; empty if none remain. */
   public static Optional<String> otherProtocols(HttpCall call) {
     return Optional.of(protocols(call).filter(protocol -> !protocol.startsWith(SUBPROTOCOL))
         .collect(Collectors.joining(", "))).filter(others -> !others.isEmpty());

@@ -15,7 +15,7 @@ record Claims(Map<?, ?> fields) {
     return new Claims(claim instanceof Map<?, ?> fields ? fields : Map.of());
   }
 
-  /** Empty when it is no text. */
+  /** Returns a string claim; empty if it is missing or not a string. */
   String text(String name) {
     return fields.get(name) instanceof String text ? text : "";
   }

@@ -20,7 +20,7 @@ public record Credential(String token, List<X509Certificate> chain) {
     return new Credential(token, List.of());
   }
 
-  /** A malformed token is left out. */
+  /** Extracts the credentials of a request. A malformed token is left out. */
   public static Credential of(HttpCall call) {
     try {
       return new Credential(BearerToken.of(call).orElse(""), call.clientCertificates());

@@ -8,11 +8,11 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * Comma-separated values (RFC 4180). Unlike Go's encoding/csv, it drops blanks around fields, rows without content,
- * and comment lines.
+ * Parses comma-separated values (RFC 4180). Unlike Go's encoding/csv, it drops blanks around fields, rows without
+ * content, and comment lines.
  */
 final class Csv {
-  /** Without a space after the #, three columns are a row, as in Kubernetes: a token may start with #. */
+  /** A comment line. As in Kubernetes, a token may start with #, so "#a,b,c" is a row and "# a,b,c" is a comment. */
   private static final Pattern COMMENT = Pattern.compile("#+(\\h[^\\n]*|[^,\\n]*,?[^,\\n]*)(\\n|\\z)");
   private static final String UNBALANCED = "extraneous or missing \" in quoted-field";
 
@@ -28,7 +28,7 @@ final class Csv {
     this.text = file.text();
   }
 
-  /** Fails for quotes that do not close or stand in the middle. */
+  /** Returns all rows. Fails for an unclosed quote, or a quote inside an unquoted field. */
   static List<Row> parse(TextFile file) throws IOException {
     var reader = new Csv(file);
     var rows = new ArrayList<Row>();

@@ -10,20 +10,25 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Finds users that a front proxy has authenticated: it shows its own certificate and names them in headers. */
+/**
+ * Finds users that a front proxy has authenticated: the proxy presents its own certificate and names the user in
+ * headers.
+ */
 public final class FrontProxyUsers {
   private final ClientCertificates proxies;
   private final ProxyHeaders headers;
 
-  /** @param proxies whose certificates may name anybody */
+  /**
+   * @param proxies verifies the certificates of proxies, which may claim any user
+   */
   public FrontProxyUsers(ClientCertificates proxies, ProxyHeaders headers) {
     this.proxies = proxies;
     this.headers = headers;
   }
 
-  /** Empty if no such proxy has sent the request, or if it names nobody. */
+  /** Returns the user in the headers; empty if there is none or the sender is not a trusted proxy. */
   Optional<User> authenticate(HttpCall call) {
-    // Most requests have no such header. Their certificates would be verified in vain, each time anew.
+    // Check the header first: most requests lack it, and verifying their certificates here would be wasted.
     return first(call, headers.users()).filter(_ -> isOfProxy(call))
         .map(name -> new User(name, first(call, headers.uids()).orElse(""), groups(call), extra(call)));
   }

@@ -19,7 +19,7 @@ import java.util.TreeMap;
  * The user that a request wants to impersonate ({@code kubectl --as}). Authorization decides separately for each part
  * whether it may.
  *
- * @param groups as asked for; empty leaves it to {@link #user()}
+ * @param groups the requested groups; if empty, {@link #user()} derives them
  */
 public record Impersonation(String name, String uid, List<String> groups, Map<String, List<String>> extra) {
   private static final String USER = "impersonate-user";
@@ -35,7 +35,7 @@ public record Impersonation(String name, String uid, List<String> groups, Map<St
   /**
    * Reads the headers; empty when there are none.
    *
-   * @throws Refusal when there are some, but no user among them
+   * @throws Refusal if there are impersonation headers, but none for the user
    */
   public static Optional<Impersonation> of(HttpCall call) {
     var extra = new TreeMap<String, List<String>>();
@@ -56,7 +56,7 @@ public record Impersonation(String name, String uid, List<String> groups, Map<St
     throw Refusals.badRequest("requested %s without impersonating a user".formatted(wanted.parts()));
   }
 
-  /** Go's clients write names as they are, in UTF-8. */
+  /** Decodes a header's values as UTF-8, which is how Go's clients send them. */
   static List<String> texts(HttpCall call, String header) {
     return call.headers(header).stream().map(Percent::text).toList();
   }
@@ -71,7 +71,7 @@ public record Impersonation(String name, String uid, List<String> groups, Map<St
     return parts;
   }
 
-  /** Keys that are no header names come percent-encoded. */
+  /** Decodes an extra key, which is percent-encoded if it is not a valid header name. */
   static String unescaped(String key) {
     try {
       return URLDecoder.decode(key.replace("+", "%2B"), StandardCharsets.UTF_8);
@@ -81,7 +81,7 @@ public record Impersonation(String name, String uid, List<String> groups, Map<St
   }
 
   /**
-   * The impersonated user. Service accounts get their groups, and all users except the anonymous one get
+   * Returns the impersonated user. Service accounts get their groups, and all users except the anonymous one get
    * system:authenticated.
    */
   public User user() {

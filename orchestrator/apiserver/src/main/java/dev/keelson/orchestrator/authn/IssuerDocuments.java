@@ -5,7 +5,9 @@ import com.nimbusds.jose.jwk.JWKSet;
 import java.security.PublicKey;
 import java.util.List;
 
-/** The documents with which others verify our tokens: OpenID Connect Discovery 1.0, section 4, and RFC 7517. */
+/**
+ * The documents with which others verify service account tokens: OpenID Connect Discovery 1.0, section 4, and RFC 7517.
+ */
 public final class IssuerDocuments {
   public static final String CONFIGURATION_PATH = "/.well-known/openid-configuration";
   public static final String KEYS_PATH = "/openid/v1/jwks";
@@ -31,12 +33,12 @@ public final class IssuerDocuments {
     this.keys = new JWKSet(own.stream().map(SigningKey::published).toList()).toString(true);
   }
 
-  /** JSON. */
+  /** Returns the discovery document as JSON. */
   public String configuration() {
     return configuration;
   }
 
-  /** JSON; public keys only. */
+  /** Returns the public keys as a JWK set. */
   public String keys() {
     return keys;
   }

@@ -3,7 +3,7 @@ package dev.keelson.orchestrator.authn;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Optional;
 
-/** Reads the objects that credentials refer to. Any thread; answers from memory. */
+/** Reads the objects that credentials refer to. Implementations are thread-safe and read from the cache. */
 @FunctionalInterface
 public interface ObjectLookup {
   /**

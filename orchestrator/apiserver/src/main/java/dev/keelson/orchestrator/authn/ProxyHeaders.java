@@ -6,13 +6,13 @@ import java.util.Locale;
 import java.util.stream.Stream;
 
 /**
- * In which headers front proxies name the user of a request. Aggregated servers are told the same.
+ * The headers in which front proxies name the user of a request. Aggregated servers get the same headers.
  *
- * @param proxies common names of their certificates; empty for any
- * @param users the first of these headers that is there has the name
- * @param uids the same for the UID; empty if proxies pass none
- * @param groups headers with a group each
- * @param extraPrefixes begin the names of all other headers about the user
+ * @param proxies the allowed common names of proxy certificates; empty allows any
+ * @param users the headers for the user name; the first one present counts
+ * @param uids the headers for the UID; empty if proxies pass none
+ * @param groups the headers with one group per value
+ * @param extraPrefixes the name prefixes of the headers with extra attributes
  */
 public record ProxyHeaders(
     List<String> proxies, List<String> users, List<String> uids, List<String> groups, List<String> extraPrefixes) {
@@ -30,14 +30,14 @@ public record ProxyHeaders(
     extraPrefixes = List.copyOf(extraPrefixes);
   }
 
-  /** These, and one more proxy. */
+  /** Returns a copy that also allows the given proxy name. */
   public ProxyHeaders and(String proxy) {
     return proxies.isEmpty() || proxies.contains(proxy) ? this
         : new ProxyHeaders(Stream.concat(proxies.stream(), Stream.of(proxy)).toList(), users, uids, groups,
             extraPrefixes);
   }
 
-  /** Whether a header says who the user is, in these words or in the usual ones: clients must not say that. */
+  /** Whether this is a configured or standard identity header, which must not be forwarded from a client. */
   public boolean include(String header) {
     var name = header.toLowerCase(Locale.ROOT);
     return name.startsWith("x-remote-")

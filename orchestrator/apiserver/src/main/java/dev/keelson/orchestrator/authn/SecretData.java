@@ -7,7 +7,7 @@ import java.util.Base64;
 final class SecretData {
   private SecretData() {}
 
-  /** Empty when it is missing or unreadable. */
+  /** Returns a decoded value; empty if it is missing or not valid base64. */
   static byte[] of(Secret secret, String key) {
     try {
       return Base64.getDecoder().decode(secret.data().json().path(key).asText());

@@ -13,7 +13,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** Tokens from Secrets of type {@code kubernetes.io/service-account-token}, valid as long as the Secret exists. */
+/**
+ * Authenticates the legacy tokens in Secrets of type {@code kubernetes.io/service-account-token}, which are valid as
+ * long as the Secret exists.
+ */
 public final class SecretTokens implements TokenAuthenticator {
   static final String ISSUER = "kubernetes/serviceaccount";
   static final String NAMESPACE = "kubernetes.io/serviceaccount/namespace";

@@ -14,8 +14,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Tokens of the TokenRequest API: valid for some audiences and a limited time, as long as the account and the object
- * that they are bound to exist (KEP-1205).
+ * Authenticates the tokens of the TokenRequest API. They are valid for certain audiences and a limited time, and only
+ * while their account and their bound object exist (KEP-1205).
  */
 public final class ServiceAccountTokens implements TokenAuthenticator {
   private static final String POD_NAME = "authentication.kubernetes.io/pod-name";
@@ -28,9 +28,7 @@ public final class ServiceAccountTokens implements TokenAuthenticator {
   private final InstantSource clock;
 
   /**
-   * Knows tokens of some issuers.
-   *
-   * @param issuers {@code --service-account-issuer}, which may come again: the first signs, all are believed
+   * @param issuers the values of {@code --service-account-issuer}; tokens of any of them are accepted
    */
   public ServiceAccountTokens(
       List<PublicKey> keys, List<String> issuers, ObjectLookup objects, InstantSource clock) {

@@ -29,10 +29,10 @@ final class SignedTokens {
   }
 
   /**
-   * What a token says.
+   * Verifies a token's signature and returns its claims.
    *
-   * @return empty when it is no token, or of an issuer that is none of ours
-   * @throws BadCredentials when it says to be ours and is not
+   * @return empty if it is not a JWT, or has another issuer
+   * @throws BadCredentials if it names one of our issuers, but its signature is invalid
    */
   Optional<JWTClaimsSet> claims(String token) {
     if (token.chars().filter(next -> next == '.').count() != 2) {
@@ -70,7 +70,7 @@ final class SignedTokens {
     return keys.stream().anyMatch(key -> key.of.id().equals(id));
   }
 
-  /** The algorithm is the key's: one that the token picks could be weaker (RFC 8725, section 3.1). */
+  /** Requires the key's algorithm, because one that the token chooses could be weaker (RFC 8725, section 3.1). */
   private static boolean isSigned(SignedJWT token, Key key) {
     try {
       return token.getHeader().getAlgorithm().equals(key.of.algorithm()) && token.verify(key.verifier);

@@ -19,7 +19,7 @@ import java.util.Base64;
 /**
  * The public key for verifying tokens.
  *
- * @param id the {@code kid}: a digest of the key, as Kubernetes forms it, so that all servers name it alike
+ * @param id the {@code kid}: a digest of the key, computed as in Kubernetes, so that all servers use the same ID
  */
 record SigningKey(PublicKey key, String id, JWSAlgorithm algorithm) {
   static SigningKey of(PublicKey key) {

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The tokens of {@code --token-auth-file}: lines of {@code token,user,uid,"group1,group2"}, read once. */
+/** Authenticates the tokens of {@code --token-auth-file}, which is read once: {@code token,user,uid,"groups"}. */
 public final class StaticTokens implements TokenAuthenticator {
   private static final Logger LOG = LoggerFactory.getLogger(StaticTokens.class);
 
@@ -30,7 +30,7 @@ public final class StaticTokens implements TokenAuthenticator {
     this.apiAudiences = apiAudiences;
   }
 
-  /** Reads a file; the error names it and the line. */
+  /** Reads a token file. An error names the file and the line. */
   public static StaticTokens read(Path file, List<String> apiAudiences) throws IOException {
     return parse(TextFile.read(file), apiAudiences, LOG::warn);
   }

@@ -5,7 +5,7 @@ import dev.keelson.orchestrator.user.User;
 import java.util.List;
 import java.util.Optional;
 
-/** Finds the user of a token from {@code Authorization: Bearer}. Any thread. */
+/** Finds the user of a token from {@code Authorization: Bearer}. Implementations are thread-safe. */
 public interface TokenAuthenticator {
   /**
    * Returns the user of a token.
@@ -19,7 +19,7 @@ public interface TokenAuthenticator {
   /**
    * A token's user.
    *
-   * @param audiences those of the ones who asked that the token is meant for
+   * @param audiences the requested audiences for which the token is valid
    */
   record TokenUser(User user, List<String> audiences) {
     public TokenUser {

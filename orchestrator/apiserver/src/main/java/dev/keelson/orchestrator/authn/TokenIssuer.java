@@ -26,10 +26,10 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 
-/** Issues tokens for service accounts. Any thread; an RSA signature takes about 1 ms. */
+/** Issues tokens for service accounts. Thread-safe; an RSA signature takes about 1 ms. */
 public final class TokenIssuer {
   /**
-   * What a token is bound to beside its account.
+   * An object to which a token is bound, in addition to its account.
    *
    * @param kind {@code Pod}, {@code Secret} or {@code Node}
    */
@@ -39,7 +39,7 @@ public final class TokenIssuer {
    * A requested token.
    *
    * @param lifetime at least {@link Limits#TOKEN_LIFETIME_MIN}
-   * @param bounds a pod with its node, a secret, a node; may be empty
+   * @param bounds a pod and its node, a secret, a node, or nothing
    */
   public record Order(
       ServiceAccount account, String accountUid, List<String> audiences, Duration lifetime, List<Bound> bounds) {
@@ -50,9 +50,9 @@ public final class TokenIssuer {
   }
 
   /**
-   * A token that was made.
+   * An issued token.
    *
-   * @param expiration when its owner should have a new one
+   * @param expiration the time by which the client should renew it
    */
   public record Issued(String token, Instant expiration) {}
 
@@ -63,9 +63,9 @@ public final class TokenIssuer {
   private final Supplier<String> ids;
 
   /**
-   * Signs with a key.
+   * Creates an issuer with a fixed key.
    *
-   * @param ids names of tokens: UUIDs
+   * @param ids generates the UUIDs for the claim {@code jti}
    */
   public TokenIssuer(
       String issuer, List<String> apiAudiences, PrivateKey signing, PublicKey verifying, InstantSource clock,
@@ -73,13 +73,13 @@ public final class TokenIssuer {
     this(issuer, apiAudiences, () -> new TokenKeys(signing, List.of(verifying)), clock, ids);
   }
 
-  /** Signs with a key that may be replaced. */
+  /** Creates an issuer whose key may be rotated. */
   public TokenIssuer(
       String issuer, List<String> apiAudiences, Supplier<TokenKeys> keys, InstantSource clock, Supplier<String> ids) {
     this.issuer = issuer;
     this.apiAudiences = List.copyOf(apiAudiences);
     this.keys = keys;
-    var _ = SigningKey.of(keys.get().verifying().getFirst()); // an unfit key prevents the start
+    var _ = SigningKey.of(keys.get().verifying().getFirst()); // fail at startup on an unusable key
     var _ = signer(keys.get().signing());
     this.clock = clock;
     this.ids = ids;
@@ -102,7 +102,7 @@ public final class TokenIssuer {
     }
   }
 
-  /** Those that a token gets if these are asked for. */
+  /** Returns the requested audiences, or the API server's if none are requested. */
   public List<String> audiences(List<String> asked) {
     return asked.isEmpty() ? apiAudiences : asked;
   }

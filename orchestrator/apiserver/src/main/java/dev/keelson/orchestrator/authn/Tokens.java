@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** All kinds of tokens, in the order in which they are tried. Also answers TokenReviews. */
+/** Tries all token authenticators in order, for requests and for TokenReviews. */
 public final class Tokens implements TokenAuthenticator {
   private final List<TokenAuthenticator> kinds;
 
@@ -16,7 +16,7 @@ public final class Tokens implements TokenAuthenticator {
     this.kinds = List.copyOf(kinds);
   }
 
-  /** The first that knows it wins; one that finds it bad does not stop the others. Groups are complete. */
+  /** Returns the first success, with system:authenticated added. A rejection does not stop the other attempts. */
   @Override
   public Optional<TokenUser> authenticate(String token, List<String> audiences) {
     if (token.isEmpty() || token.length() > Limits.TOKEN_CHARACTERS_MAX) {

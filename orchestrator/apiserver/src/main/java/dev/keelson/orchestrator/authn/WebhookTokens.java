@@ -15,7 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 
-/** Tokens that a webhook verifies ({@code --authentication-token-webhook-config-file}). */
+/** Authenticates tokens with a webhook and caches the results ({@code --authentication-token-webhook-config-file}). */
 public final class WebhookTokens implements TokenAuthenticator {
   private final ReviewClient client;
   private final Settings settings;
@@ -46,7 +46,7 @@ public final class WebhookTokens implements TokenAuthenticator {
     }
   }
 
-  /** No codec has checked the status. A view would take 1 or "true" for true. */
+  /** Reads the unvalidated status as a plain tree, because a typed view would take 1 or "true" for true. */
   private Optional<TokenUser> user(JsonNode status, String token, List<String> audiences) {
     if (!status.path("authenticated").booleanValue()) {
       var error = status.path("error").asText("");

@@ -20,13 +20,13 @@ public final class Access {
     this.authorizer = authorizer;
   }
 
-  /** For filtering: false also if an authorizer failed. */
+  /** Whether the request is allowed; false also if an authorizer failed. */
   public boolean allows(Attributes attributes) {
     return authorizer.decide(attributes).isAllowed();
   }
 
   /**
-   * Passes what is allowed; returns why, for audits.
+   * Requires that the request is allowed, and returns the decision.
    *
    * @throws Refusal 403
    */
@@ -35,7 +35,7 @@ public final class Access {
   }
 
   /**
-   * As {@link #require(Attributes)}; {@code observer} also gets a decision that refuses.
+   * Like {@link #require(Attributes)}, but passes the decision to {@code observer} even if it is negative.
    *
    * @throws Refusal 403, or 500 if an authorizer failed and no other allows the request
    */
@@ -49,7 +49,7 @@ public final class Access {
   }
 
   /**
-   * The impersonated user, if each part of the impersonation is allowed.
+   * Returns the impersonated user, if each part of the impersonation is allowed.
    *
    * @throws Refusal 403
    */
@@ -74,7 +74,7 @@ public final class Access {
   }
 
   /**
-   * The refusal of something that is not allowed.
+   * Creates the 403 error for a request.
    *
    * @param reason may be empty
    */

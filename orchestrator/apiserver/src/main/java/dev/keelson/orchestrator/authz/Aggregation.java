@@ -8,13 +8,13 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 
-/** Cluster roles that combine the rules of other cluster roles ({@code aggregationRule}). */
+/** Computes the rules of aggregated ClusterRoles ({@code aggregationRule}). */
 public final class Aggregation {
   public static final String LABEL_PREFIX = "rbac.authorization.k8s.io/aggregate-to-";
 
   private Aggregation() {}
 
-  /** The rules that a role should have: those of the roles that it selects, by their names, each rule once. */
+  /** Returns the rules of the roles that a role selects, ordered by role name and without duplicates. */
   public static List<PolicyRule> rules(ClusterRole clusterRole, Collection<ClusterRole> clusterRoles) {
     return clusterRoles.stream()
         .filter(role -> !role.name().equals(clusterRole.name()) && isSelected(role, clusterRole.aggregationRule()))

@@ -11,14 +11,14 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * What a user wants to do: a verb on a resource, or on another path.
+ * The input of authorization: a user, and a verb on a resource or on a non-resource path.
  *
- * @param version of the API; nobody's rules ask for it, reviews show it
+ * @param version the API version, which only access reviews use
  * @param subresource may be empty
  * @param namespace empty for cluster scope
  * @param name empty for the whole collection, and for objects whose name is not known yet
  * @param path empty for resources
- * @param selected values that a list, a watch or a deletecollection demands of fields
+ * @param selected the field values that the selector of a list, watch or deletecollection requires
  */
 public record Attributes(
     User user,
@@ -39,7 +39,7 @@ public record Attributes(
     selected = Map.copyOf(selected);
   }
 
-  /** What a request wants. */
+  /** Returns the attributes of a request. */
   public static Attributes of(User user, RequestInfo request) {
     return request.target()
         .map(target -> new Attributes(user, request.verb(), target.version().group(), target.version().version(),
@@ -48,10 +48,10 @@ public record Attributes(
   }
 
   /**
-   * What a list or a watch wants that selects by fields. Where it selects one object by its name, rules with
-   * resourceNames, and nodes, are asked for that name (apiserver's RequestInfoFactory).
+   * Returns the attributes of a request with a field selector. A list or watch that selects one {@code metadata.name}
+   * is authorized for that name, as in apiserver's RequestInfoFactory.
    *
-   * @param fieldSelector as in the query; may be empty
+   * @param fieldSelector the query parameter; may be empty
    */
   public static Attributes of(User user, RequestInfo request, String fieldSelector) {
     var attributes = of(user, request);
@@ -63,7 +63,7 @@ public record Attributes(
     return attributes.named(name).selecting(selected);
   }
 
-  /** What it leaves open is not among them; one that is no selector is refused later. */
+  /** Returns the equality terms of a field selector. Ignores other terms; a malformed selector is rejected later. */
   public static Map<String, String> selected(String fieldSelector) {
     var selected = new HashMap<String, String>();
     for (var term : fieldSelector.split(",", -1)) {
@@ -79,17 +79,17 @@ public record Attributes(
     return new Attributes(user, verb, group, version, resource, subresource, namespace, known, path, selected);
   }
 
-  /** The same of fewer objects. */
+  /** Returns a copy with the given required field values. */
   public Attributes selecting(Map<String, String> fields) {
     return new Attributes(user, verb, group, version, resource, subresource, namespace, name, path, fields);
   }
 
-  /** The same object, to be created: an update may come to that. */
+  /** Returns a copy with the verb create, for an update that turns out to create the object. */
   public Attributes creating() {
     return new Attributes(user, "create", group, version, resource, subresource, namespace, name, path, Map.of());
   }
 
-  /** What else the request needs. A WebSocket to a container begins with GET, but is no more a read than a POST. */
+  /** Returns a further permission that is needed: a WebSocket to a container is a GET, but also requires create. */
   public Optional<Attributes> implied(Release release) {
     boolean opensStream = verb.equals("get") && group.isEmpty() && resource.equals("pods")
         && POD_STREAMS.contains(subresource);
@@ -101,12 +101,12 @@ public record Attributes(
     return new Attributes(user, other, group, version, resource, subresource, namespace, name, path, selected);
   }
 
-  /** A path that is no resource. */
+  /** Returns the attributes for a non-resource path. */
   public static Attributes ofPath(User user, String verb, String path) {
     return new Attributes(user, verb, "", "", "", "", "", "", path, Map.of());
   }
 
-  /** A resource of any version. */
+  /** Returns the attributes for a resource, or resource/subresource, in any version. */
   public static Attributes ofResource(
       User user, String verb, String group, String resource, String namespace, String name) {
     int slash = resource.indexOf('/');
@@ -118,7 +118,7 @@ public record Attributes(
     return path.isEmpty();
   }
 
-  /** {@code pods/exec}. */
+  /** Returns for example {@code pods/exec}. */
   public String resourceAndSub() {
     return subresource.isEmpty() ? resource : resource + "/" + subresource;
   }

@@ -23,7 +23,7 @@ public final class BootstrapPolicy {
 
   private BootstrapPolicy() {}
 
-  /** Cluster roles first, bindings last. */
+  /** Returns all objects, cluster roles first and bindings last. */
   public static List<Item> load() {
     try (var in = Objects.requireNonNull(BootstrapPolicy.class.getResourceAsStream(RESOURCE), RESOURCE)) {
       return parse(new String(in.readAllBytes(), StandardCharsets.UTF_8));

@@ -33,7 +33,7 @@ public final class ConstrainedImpersonation {
     this.access = access;
   }
 
-  /** Empty if no mode allows it. The user of {@code request} is the actor. */
+  /** Returns the grant of the first mode that allows the impersonation. The user of {@code request} is the actor. */
   public Optional<Granted> grant(Attributes request, Impersonation wanted) {
     return modes(request.user(), wanted).stream().filter(mode -> allows(mode, request)).findFirst()
         .map(mode -> new Granted(mode.user(), "impersonate:" + mode.name()));

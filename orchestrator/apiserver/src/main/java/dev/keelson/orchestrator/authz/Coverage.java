@@ -6,12 +6,12 @@ import java.util.List;
 
 /** Finds the permissions of some rules that are missing in others. */
 final class Coverage {
-  /** The parts of a rule that can be held or not by themselves. */
+  /** A single resource, object or URL of a rule. */
   private record What(String group, String resource, String name, String url) {}
 
   private Coverage() {}
 
-  /** The parts of {@code wanted} that none of {@code held} allows; verbs on the same thing in one rule. */
+  /** Returns the parts of {@code wanted} that {@code held} does not allow, as one rule for each resource or URL. */
   static List<Rule> missing(List<Rule> held, List<Rule> wanted) {
     var missing = new LinkedHashMap<What, List<String>>();
     for (var rule : wanted) {
@@ -43,7 +43,7 @@ final class Coverage {
     return parts;
   }
 
-  /** Stars in what is wanted are covered by stars only. */
+  /** A wildcard in the wanted rule is only covered by a wildcard. */
   private static boolean covers(Rule held, What what, String verb) {
     if (!has(held.verbs(), verb)) {
       return false;

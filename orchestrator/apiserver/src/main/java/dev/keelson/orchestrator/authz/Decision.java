@@ -1,10 +1,10 @@
 package dev.keelson.orchestrator.authz;
 
 /**
- * The decision of an authorizer. Where one neither allows nor denies, the next is asked, and a request that none allows
- * is refused. Only webhooks deny or fail.
+ * The decision of an authorizer. If it neither allows nor denies, the next authorizer decides; a request that none
+ * allows is rejected. Only webhooks deny or fail.
  *
- * @param reason for audits and reviews; may be empty
+ * @param reason the explanation for audit events and access reviews; may be empty
  * @param error why the authorizer could not evaluate the request; usually empty
  */
 public record Decision(boolean isAllowed, boolean isDenied, String reason, String error) {

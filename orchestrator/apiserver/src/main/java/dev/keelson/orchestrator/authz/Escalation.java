@@ -22,7 +22,7 @@ public final class Escalation {
   private final Authorizer authorizer;
 
   /**
-   * Checks against roles.
+   * Creates a check against the roles in the index.
    *
    * @param authorizer decides whether the user has the verbs {@code escalate} and {@code bind}
    */
@@ -33,10 +33,10 @@ public final class Escalation {
   }
 
   /**
-   * Before a role is created, or changed in its rules.
+   * Checks that the user may create a role or change its rules.
    *
-   * @param role as it is to be; a Role is viewed as a ClusterRole, which has all its fields
-   * @throws Refusal 403 when it allows what the user may not do
+   * @param role the new state; a Role is viewed as a ClusterRole, which has all its fields
+   * @throws Refusal 403 if the role has permissions that the user lacks
    */
   public void requireRole(User user, RbacKind kind, ClusterRole role) {
     var namespace = role.namespace();
@@ -51,7 +51,7 @@ public final class Escalation {
   }
 
   /**
-   * Before a role ceases to be aggregated: its rules would stay as wide as they are.
+   * Checks that the user may change an aggregated role. Without its aggregationRule, it would keep all its rules.
    *
    * @throws Refusal 403
    */
@@ -74,10 +74,10 @@ public final class Escalation {
   }
 
   /**
-   * Before a binding is created, or changed in its subjects.
+   * Checks that the user may create a binding or change its subjects.
    *
    * @param binding may be a ClusterRoleBinding, which has the same fields
-   * @throws Refusal 403 when it gives what the user may not do; 404 when its role is not there
+   * @throws Refusal 403 if the binding grants permissions that the user lacks; 404 if its role does not exist
    */
   public void requireBinding(User user, RbacKind kind, RoleBinding binding) {
     var namespace = binding.namespace();

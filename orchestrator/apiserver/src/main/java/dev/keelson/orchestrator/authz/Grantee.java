@@ -16,7 +16,7 @@ record Grantee(boolean group, String name) {
   }
 
   /**
-   * Empty for unknown kinds.
+   * Converts a subject; empty for an unknown kind.
    *
    * @param here the binding's namespace, the default for service accounts
    */

@@ -11,7 +11,7 @@ public final class MastersAuthorizer implements Authorizer {
     return attributes.user().isIn(Names.MASTERS) ? Decision.allow("") : Decision.noOpinion();
   }
 
-  /** None are listed, as upstream: where there are roles, cluster-admin is bound to the same group. */
+  /** Lists no rules, as in Kubernetes. With RBAC, the group's binding to cluster-admin is listed anyway. */
   @Override
   public UserRules rules(User user, String namespace) {
     return new UserRules(List.of(), "");

@@ -26,7 +26,7 @@ public final class PolicyFile implements Authorizer {
     this.lines = List.copyOf(lines);
   }
 
-  /** Reads a file; the error names it and the line. */
+  /** Reads a policy file. An error names the file and the line. */
   public static PolicyFile read(Path file) throws IOException {
     return parse(TextFile.read(file), LOG::warn);
   }

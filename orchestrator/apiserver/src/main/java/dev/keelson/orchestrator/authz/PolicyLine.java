@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 /**
  * One line of a policy file. An asterisk matches everything; an empty field matches only an empty value.
  *
- * @param user empty when the line asks for a group only
+ * @param user empty if the line only names a group
  */
 record PolicyLine(
     String user, String group, boolean readOnly, String namespace, String resource, String apiGroup, String path) {
@@ -26,7 +26,7 @@ record PolicyLine(
       Set.of("apiVersion", "kind", "user", "group", "readonly", "namespace", "resource");
   private static final Set<String> READING = Set.of("get", "list", "watch");
 
-  /** Throws IllegalArgumentException for what is not a policy. Unknown fields are ignored, with a warning. */
+  /** Parses a line, or throws IllegalArgumentException. Unknown fields are ignored, with a warning. */
   static PolicyLine of(JsonNode line, Consumer<String> warnings) {
     if (!line.isObject()) {
       throw new IllegalArgumentException("not a policy; " + PolicyFile.FORM);
@@ -39,7 +39,7 @@ record PolicyLine(
       }
       case "", "v0" -> {
         var unknown = unknownFields(line, V0_FIELDS);
-        // In this form, a line that names nobody is for everybody. A misspelt field must not have that effect.
+        // In this form, a line without user and group applies to all users. A misspelt field must not have that effect.
         if (!unknown.isEmpty() && text(line, "user").isEmpty() && text(line, "group").isEmpty()) {
           throw new IllegalArgumentException("unknown field " + GoQuote.quote(unknown.getFirst()) + " in a policy"
               + " without user and group, which would apply to all users; a policy with \"spec\" needs"
@@ -68,7 +68,7 @@ record PolicyLine(
         .forAuthenticated();
   }
 
-  /** Of the oldest form, what is not there means all. */
+  /** Parses the unversioned format, in which a missing field matches everything. */
   private static PolicyLine ofV0(JsonNode line) {
     var namespace = text(line, "namespace");
     var resource = text(line, "resource");
@@ -79,7 +79,7 @@ record PolicyLine(
         namespace.isEmpty() && resource.isEmpty() ? ALL : "").forAuthenticated();
   }
 
-  /** All users means all that are known. */
+  /** Narrows a wildcard user or group to system:authenticated. */
   private PolicyLine forAuthenticated() {
     return user.equals(ALL) || group.equals(ALL)
         ? new PolicyLine("", Names.AUTHENTICATED, readOnly, namespace, resource, apiGroup, path)
@@ -110,7 +110,7 @@ record PolicyLine(
     return mine.equals(ALL) || mine.equals(wanted);
   }
 
-  /** As a rule, for a listing. */
+  /** Converts the line to RBAC rules, for a SelfSubjectRulesReview. */
   List<Rule> rules(String inNamespace) {
     var verbs = readOnly ? List.of("get", "list", "watch") : List.of(ALL);
     var onResources = resource.isEmpty() || !is(namespace, inNamespace) ? List.<Rule>of()

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.SequencedSet;
 import java.util.function.BiPredicate;
 
-/** Role-based access control: allows what a rule of any role allows that is bound to the user. */
+/** Role-based access control: allows a request if a role that is bound to the user has a matching rule. */
 public final class RbacAuthorizer implements Authorizer {
   private final RbacIndex index;
 
@@ -68,7 +68,7 @@ public final class RbacAuthorizer implements Authorizer {
     return missing.size() == 1 ? missing.getFirst() : "[" + String.join(", ", missing) + "]";
   }
 
-  /** Looks for one rule that allows something. */
+  /** Searches for the first rule that allows a request. */
   private final class Search implements BiPredicate<Grant, List<Rule>> {
     private final Attributes attributes;
     private final SequencedSet<String> missing = new LinkedHashSet<>(0);

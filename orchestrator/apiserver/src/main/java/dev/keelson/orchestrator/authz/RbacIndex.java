@@ -16,8 +16,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Roles by name, and bindings by subject. A watch updates it, one object at a time for each kind; any thread may read
- * meanwhile, and sees a changed binding either in its old or its new state.
+ * Indexes roles by name, and bindings by subject. A watch updates it, one object at a time for each kind; any thread
+ * may read meanwhile, and sees a changed binding either in its old or its new state.
  *
  * <p>{@code grants} maps a namespace (empty for the whole cluster) to subjects and what is granted to them. A decision
  * looks up the user and each group twice, however many bindings there are.
@@ -27,7 +27,7 @@ public final class RbacIndex {
   private final Map<String, Map<Grantee, List<Grant>>> grants = new ConcurrentHashMap<>();
   private final Map<RbacKind, Map<String, RoleBinding>> bindings = new ConcurrentHashMap<>();
 
-  /** An object is new, or has changed. The tree is read now, and kept where it is a binding: it must not change. */
+  /** Adds or replaces a role or binding. A binding is kept without a copy, so the caller must not change it. */
   public void put(RbacKind kind, ApiObject object) {
     if (kind.isBinding()) {
       var binding = RoleBinding.of(object.json());
@@ -38,7 +38,7 @@ public final class RbacIndex {
     }
   }
 
-  /** An object is gone; of the tree only the names count. */
+  /** Removes a role or binding, identified by its namespace and name. */
   public void remove(RbacKind kind, ApiObject object) {
     if (kind.isBinding()) {
       bind(key(object), object.namespace(), Optional.ofNullable(known(kind).remove(key(object))), Optional.empty());
@@ -47,12 +47,12 @@ public final class RbacIndex {
     }
   }
 
-  /** Empty when there is no such role. */
+  /** Returns a role's rules; empty if the role does not exist. */
   Optional<List<Rule>> rules(RoleRef role) {
     return Optional.ofNullable(roles.get(role));
   }
 
-  /** What a subject is given in a namespace (empty: in the whole cluster). */
+  /** Returns the roles granted to a subject in a namespace, or cluster-wide if the namespace is empty. */
   List<Grant> grants(String namespace, Grantee subject) {
     return grants.getOrDefault(namespace, Map.of()).getOrDefault(subject, List.of());
   }
@@ -76,7 +76,7 @@ public final class RbacIndex {
     }
   }
 
-  /** Null takes a subject with nothing left off the map. */
+  /** Replaces one binding's grant. Returns null if none remain, which removes the subject from the map. */
   private static @Nullable List<Grant> with(
       String key, List<Grant> given, Optional<Grant> grant) {
     var others = new ArrayList<>(given);

@@ -22,7 +22,6 @@ public enum RbacKind {
     return kind;
   }
 
-  /** The resource. */
   public String plural() {
     return plural;
   }

@@ -22,7 +22,7 @@ final class RbacObjects {
   }
 
   /**
-   * A binding to a role of its own scope.
+   * Builds a RoleBinding to a Role, or a ClusterRoleBinding to a ClusterRole.
    *
    * @param subjects {@code user:NAME}, {@code group:NAME}, {@code account:NAMESPACE/NAME}
    */

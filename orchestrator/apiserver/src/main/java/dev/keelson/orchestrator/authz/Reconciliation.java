@@ -13,13 +13,13 @@ import java.util.function.Supplier;
 public final class Reconciliation {
   /** What to do with an object. */
   public sealed interface Step {
-    /** It is as it should be, or not ours to change. */
+    /** The object is up to date, or excluded from updates. */
     record Keep() implements Step {}
 
-    /** Write it; it keeps the identity and the version of the one there is. */
+    /** Update the object, keeping the UID and resourceVersion of the stored one. */
     record Write(ApiObject object) implements Step {}
 
-    /** Delete the one there is and create this: what a binding gives cannot be changed. */
+    /** Delete the stored binding and create this one, because {@code roleRef} is immutable. */
     record Replace(ApiObject object) implements Step {}
   }
 
@@ -27,7 +27,7 @@ public final class Reconciliation {
 
   private Reconciliation() {}
 
-  /** What to do when there is an object of that name; when there is none, it is created as the policy has it. */
+  /** Decides how to update a stored object to match the default policy. */
   public static Step step(BootstrapPolicy.Item wanted, ApiObject there) {
     if (there.annotation(RbacObjects.AUTOUPDATE).equals("false")) {
       return KEEP;

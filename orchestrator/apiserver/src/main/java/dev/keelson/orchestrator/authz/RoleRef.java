@@ -6,10 +6,10 @@ import dev.keelson.orchestrator.types.rbac.v1.RoleBinding;
 /**
  * A reference from a binding to a role.
  *
- * @param namespace of the role; empty for cluster roles
+ * @param namespace the role's namespace; empty for cluster roles
  */
 record RoleRef(RbacKind kind, String namespace, String name) {
-  /** A binding in a namespace may give a cluster role there. */
+  /** Returns a binding's role. A RoleBinding may also refer to a ClusterRole. */
   static RoleRef of(RoleBinding binding) {
     var reference = binding.roleRef();
     var name = reference.name();

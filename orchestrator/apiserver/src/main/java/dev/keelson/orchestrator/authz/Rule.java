@@ -13,7 +13,7 @@ import java.util.stream.Stream;
  *
  * @param resources {@code pods}, {@code pods/log}, <code>*</code>, <code>*&#47;scale</code>
  * @param names empty for all
- * @param urls paths that are no resources, perhaps with an asterisk at the end
+ * @param urls non-resource paths, which may end with an asterisk
  */
 public record Rule(
     List<String> verbs, List<String> groups, List<String> resources, List<String> names, List<String> urls) {
@@ -35,12 +35,11 @@ public record Rule(
     return new Rule(rule.verbs(), rule.apiGroups(), rule.resources(), rule.resourceNames(), rule.nonResourceURLs());
   }
 
-  /** The rules of a role. */
   public static List<Rule> all(ClusterRole role) {
     return role.rules().stream().map(Rule::of).toList();
   }
 
-  /** As in a role; fields in Go's order. */
+  /** Converts to the API type, with the fields in Go's order. */
   PolicyRule toPolicyRule() {
     return PolicyRule.empty().setVerbs(verbs).setApiGroups(groups).setResources(resources).setResourceNames(names)
         .setNonResourceURLs(urls).omitEmpty();
@@ -57,7 +56,7 @@ public record Rule(
         && (names.isEmpty() || names.contains(attributes.name()));
   }
 
-  /** Compares without putting resource and subresource together: this is asked some dozen times a request. */
+  /** Avoids concatenating resource and subresource, because this runs dozens of times for each request. */
   private boolean hasResource(String resource, String subresource) {
     for (var mine : resources) {
       if (mine.equals(ALL) || isResource(mine, resource, subresource)) {
@@ -90,7 +89,7 @@ public record Rule(
     return mine.contains(ALL) || mine.contains(wanted);
   }
 
-  /** In one line, as Kubernetes writes it into refusals. */
+  /** Formats the rule as Kubernetes does in error messages. */
   String text() {
     return Stream.of(part("APIGroups", groups), part("Resources", resources), part("NonResourceURLs", urls),
             part("ResourceNames", names), part("Verbs", verbs))

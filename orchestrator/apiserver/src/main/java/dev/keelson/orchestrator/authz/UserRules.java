@@ -6,7 +6,7 @@ import java.util.List;
 /**
  * All rules that apply to a user.
  *
- * @param problem why this is not all; empty when it is
+ * @param problem why the list is incomplete; empty if it is complete
  */
 public record UserRules(List<Rule> rules, String problem) {
   public UserRules {
@@ -17,7 +17,6 @@ public record UserRules(List<Rule> rules, String problem) {
     return new UserRules(List.of(), why);
   }
 
-  /** SubjectRulesReviewStatus.incomplete. */
   public boolean isIncomplete() {
     return !problem.isEmpty();
   }

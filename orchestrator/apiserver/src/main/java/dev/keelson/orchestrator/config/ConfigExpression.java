@@ -10,7 +10,7 @@ import java.util.Map;
 /** A CEL expression in a configuration file. */
 public record ConfigExpression(String path, Expression expression) {
   /**
-   * Compiles it.
+   * Compiles the expression in a node.
    *
    * @param types the allowed types of its result, as CEL names them
    */
@@ -26,7 +26,7 @@ public record ConfigExpression(String path, Expression expression) {
     }
   }
 
-  /** Throws a {@link BadExpression} that names the expression's place. */
+  /** Evaluates the expression. A {@link BadExpression} from here includes its path in the file. */
   public Object evaluate(Map<String, ?> variables) {
     try {
       return expression.evaluate(variables, new Budget(Budget.CONDITIONS));
@@ -35,7 +35,7 @@ public record ConfigExpression(String path, Expression expression) {
     }
   }
 
-  /** Fails like {@link #evaluate}, also if the result is not a boolean. */
+  /** Evaluates a condition. Fails like {@link #evaluate}, and also if the result is not a boolean. */
   public boolean holds(Map<String, ?> variables) {
     if (evaluate(variables) instanceof Boolean result) {
       return result;

@@ -97,7 +97,7 @@ public record ConfigNode(JsonNode json, String path) {
     return json.asBoolean(otherwise);
   }
 
-  /** Zero if it is absent. */
+  /** Returns the value as a Go duration; zero if it is absent. */
   public Duration duration() {
     return text().isEmpty() ? Duration.ZERO : GoDuration.find(text()).filter(duration -> !duration.isNegative())
         .orElseThrow(() -> invalid("must be a positive duration, such as 30s or 5m"));
@@ -130,7 +130,7 @@ public record ConfigNode(JsonNode json, String path) {
     }
   }
 
-  /** Quotes the value, so it is not for secrets. */
+  /** Creates an error that quotes the value, so it must not be used for secrets. */
   public Invalid invalid(String why) {
     return new Invalid(FieldError.invalid(path, json, why));
   }

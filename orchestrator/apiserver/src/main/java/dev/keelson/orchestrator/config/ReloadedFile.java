@@ -44,7 +44,7 @@ public final class ReloadedFile implements AutoCloseable {
   }
 
   /**
-   * Does not watch the file before {@link #start}.
+   * Creates the reloader, which does not poll before {@link #start}.
    *
    * @param topic {@code authentication} or {@code authorization}, for the names of metrics
    * @param loaded the content that is in effect

@@ -15,7 +15,7 @@ public final class AuditPolicy {
     this.rules = rules;
   }
 
-  /** Reads a file; an error names it, the line and the mistake. */
+  /** Reads a policy file. An error names the file, the line and the mistake. */
   public static AuditPolicy read(Path file) throws IOException {
     var source = SettingsFile.read(file);
     try {
@@ -34,7 +34,7 @@ public final class AuditPolicy {
     return Recording.NONE;
   }
 
-  /** For a request that can reach objects of any resource: it is recorded if a request for some of them would be. */
+  /** Decides for a request that can reach any resource: it is recorded if a request for some resource would be. */
   public Recording ofAnyResource(Attributes request) {
     return rules.stream().filter(rule -> rule.decidesForAnyResource(request)).map(Rule::recording).findFirst()
         .orElse(Recording.NONE);

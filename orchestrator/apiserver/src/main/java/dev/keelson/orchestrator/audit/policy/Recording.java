@@ -3,7 +3,7 @@ package dev.keelson.orchestrator.audit.policy;
 import dev.keelson.orchestrator.audit.AuditLevel;
 import java.util.Set;
 
-/** What the policy says about a request. */
+/** The audit policy's decision about a request. */
 public record Recording(AuditLevel level, Set<Stage> omitStages, boolean omitManagedFields) {
   public static final Recording NONE = new Recording(AuditLevel.NONE, Set.of(), false);
 

@@ -29,7 +29,7 @@ record Rule(
         && (request.isResource() ? matchesResource(request) : matchesPath(request.path()));
   }
 
-  /** Whether it records some objects, or exempts all of them. An empty namespace stands for every namespace. */
+  /** Whether the rule records some objects, or exempts all of them. An empty namespace stands for every namespace. */
   boolean decidesForAnyResource(Attributes request) {
     if (!matchesUserAndVerb(request) || !nonResourceUrls.isEmpty()) {
       return false;

@@ -3,10 +3,10 @@ package dev.keelson.orchestrator.audit.policy;
 /** A moment in the life of a request at which an event is created. */
 public enum Stage {
   REQUEST_RECEIVED("RequestReceived"),
-  /** Of long-running requests, and of those that are not authenticated. */
+  /** Only long-running and unauthenticated requests have this stage. */
   RESPONSE_STARTED("ResponseStarted"),
   RESPONSE_COMPLETE("ResponseComplete"),
-  /** Instead of {@link #RESPONSE_COMPLETE}, after an unexpected exception. */
+  /** Replaces {@link #RESPONSE_COMPLETE} after an unexpected exception. */
   PANIC("Panic");
 
   private final String text;
@@ -15,7 +15,7 @@ public enum Stage {
     this.text = text;
   }
 
-  /** As in policies and events. */
+  /** Returns the name used in policies and events. */
   @Override
   public String toString() {
     return text;

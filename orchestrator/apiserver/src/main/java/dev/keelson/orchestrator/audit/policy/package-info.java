@@ -1,7 +1,7 @@
 /**
  * The audit policy: which requests are recorded, at which level and at which stages.
  *
- * <p>Enter at {@link dev.keelson.orchestrator.audit.policy.AuditPolicy}. Immutable.
+ * <p>Start at {@link dev.keelson.orchestrator.audit.policy.AuditPolicy}. Everything is immutable.
  *
  * <p>Must not know: the format of events, where they go.
  */

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 
-/** kube-apiserver's metrics of auditing. Any thread. */
+/** The audit metrics, with kube-apiserver's names. Thread-safe. */
 public final class AuditMetrics {
   private final LongAdder events = new LongAdder();
   private final LongAdder rejected = new LongAdder();
@@ -28,7 +28,7 @@ public final class AuditMetrics {
     levels.computeIfAbsent(level.toString(), _ -> new LongAdder()).increment();
   }
 
-  /** The counter of the events that a part has dropped. It is shown from now on, so that alerts see it rise. */
+  /** Returns a plugin's counter of dropped events. It is exported from now on, so that alerts see it rise from 0. */
   LongAdder drops(String plugin) {
     return errors.computeIfAbsent(plugin, _ -> new LongAdder());
   }

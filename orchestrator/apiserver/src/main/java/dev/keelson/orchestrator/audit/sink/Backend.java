@@ -7,20 +7,20 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** Stores audit events. One thread sends and closes. */
+/** Stores audit events. Only the worker of its {@link Sink} sends and closes. */
 public interface Backend extends Closeable {
-  /** The label {@code plugin} of its errors. */
+  /** Returns the value of the label {@code plugin} in the error metric. */
   String name();
 
-  /** Any thread. */
+  /** Serializes an event. Must be thread-safe, because request threads call it. */
   byte[] encode(JsonNode event);
 
   void send(List<byte[]> events) throws IOException;
 
   /**
-   * The delay before a batch is sent again; empty if it is dropped.
+   * Returns the delay before a batch is sent again; empty if it is dropped.
    *
-   * @param failures of this batch so far
+   * @param failures how often this batch has failed
    */
   default Optional<Duration> retryAfter(IOException failure, int failures) {
     return Optional.empty();

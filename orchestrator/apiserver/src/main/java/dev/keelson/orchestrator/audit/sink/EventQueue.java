@@ -10,7 +10,7 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 
-/** Encoded events, bounded by number and by bytes. Any thread adds; one thread takes batches. */
+/** A queue of encoded events, bounded by count and bytes. Request threads add; the sink's worker takes batches. */
 final class EventQueue {
   static final int BYTES_MAX = 32 << 20;
 

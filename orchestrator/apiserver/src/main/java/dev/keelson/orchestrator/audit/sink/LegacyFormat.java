@@ -5,7 +5,7 @@ import dev.keelson.orchestrator.types.audit.v1.Event;
 import dev.keelson.orchestrator.types.authentication.v1.UserInfo;
 import java.util.stream.Collectors;
 
-/** The line of {@code --audit-log-format=legacy}. */
+/** Formats an event for {@code --audit-log-format=legacy}. */
 final class LegacyFormat {
   private LegacyFormat() {}
 

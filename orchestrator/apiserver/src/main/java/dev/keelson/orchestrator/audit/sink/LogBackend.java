@@ -19,7 +19,7 @@ public final class LogBackend implements Backend {
   private final LogSettings settings;
   private final Output output;
 
-  /** Takes whole lines. */
+  /** The destination of the lines: a file or standard output. */
   interface Output {
     void write(List<byte[]> lines) throws IOException;
 
@@ -40,7 +40,7 @@ public final class LogBackend implements Backend {
     this.output = output;
   }
 
-  /** Fails if the log cannot be written. */
+  /** Opens the log, and fails if it cannot be written. */
   public static LogBackend open(LogSettings settings, InstantSource clock) throws IOException {
     var path = settings.path();
     if (settings.isStandardOutput()) {

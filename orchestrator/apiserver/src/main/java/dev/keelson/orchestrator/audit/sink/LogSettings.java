@@ -4,12 +4,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 
 /**
- * The audit log.
+ * The settings of the audit log.
  *
  * @param path {@code -} for standard output
  * @param legacy whether an event is a line of text instead of JSON
- * @param maxAge of rotated files; zero for no limit
- * @param maxBackups the number of rotated files; zero for no limit
+ * @param maxAge how long rotated files are kept; zero for no limit
+ * @param maxBackups how many rotated files are kept; zero for no limit
  */
 public record LogSettings(Path path, boolean legacy, long maxBytes, Duration maxAge, int maxBackups, boolean compress) {
   public boolean isStandardOutput() {

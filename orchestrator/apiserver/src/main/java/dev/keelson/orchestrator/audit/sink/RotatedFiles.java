@@ -28,8 +28,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The earlier files of a log, named as kube-apiserver names them: {@code audit-2026-01-31T23-59-59.999.log}. The
- * worker "audit-rotation" compresses and deletes them, so that events need not wait.
+ * Manages the rotated files of a log, named as kube-apiserver names them: {@code audit-2026-01-31T23-59-59.999.log}.
+ * The worker "audit-rotation" compresses and deletes them, so that events need not wait.
  */
 final class RotatedFiles implements AutoCloseable {
   static final Set<PosixFilePermission> PRIVATE = PosixFilePermissions.fromString("rw-------");
@@ -55,7 +55,7 @@ final class RotatedFiles implements AutoCloseable {
     this.clock = clock;
   }
 
-  /** A name that sorts after all others, even if the clock was set back. */
+  /** Returns a name that sorts after all others, even if the clock was set back. */
   Path nextName() throws IOException {
     var now = TIME.format(clock.instant());
     var times = times();
@@ -101,7 +101,7 @@ final class RotatedFiles implements AutoCloseable {
     Files.delete(file(time, ""));
   }
 
-  /** Those in the files' names, newest first. */
+  /** Returns the timestamps in the files' names, newest first. */
   private NavigableSet<String> times() throws IOException {
     var name = Pattern.compile(Pattern.quote(prefix) + "(\\d{4}-\\d\\d-\\d\\dT\\d\\d-\\d\\d-\\d\\d\\.\\d{3})"
         + Pattern.quote(extension) + "(\\.gz)?");

@@ -18,8 +18,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * A private file that is renamed when it is full. It is opened for each batch, so another program may move, truncate
- * or delete it. One thread.
+ * A log file with mode 0600 that is rotated when it is full. It is opened for each batch, so another program may move,
+ * truncate or delete it. Only the sink's worker writes it.
  */
 final class RotatingFile implements Output {
   private final Path path;
@@ -74,7 +74,7 @@ final class RotatingFile implements Output {
     }
   }
 
-  /** A full disk leaves no partial line. */
+  /** Appends lines, and truncates the file back on failure, so that a full disk leaves no partial line. */
   private static void append(FileChannel file, List<byte[]> lines) throws IOException {
     long size = file.size();
     try {

@@ -32,7 +32,7 @@ public final class Sink {
   /** The annotation of an event whose objects were left out. */
   public static final String TRUNCATED = "audit.k8s.io/truncated";
 
-  /** Holds the largest request and its response. The limit applies even without truncation. */
+  /** Large enough for the largest request and its response. The limit applies even without truncation. */
   static final int EVENT_BYTES_MAX = 8 << 20;
 
   private static final Logger LOG = LoggerFactory.getLogger(Sink.class);
@@ -67,14 +67,17 @@ public final class Sink {
         .build(this::writeBatch);
   }
 
-  /** Takes over the backend. */
+  /** Starts a sink, which owns the backend from now on. */
   public static Sink start(Backend backend, SinkSettings settings, AuditMetrics metrics, InstantSource clock) {
     var sink = new Sink(backend, settings, metrics, clock);
     sink.writer.start();
     return sink;
   }
 
-  /** Returns false if the mode is strict and the event was not stored. Does not change or keep the event. */
+  /**
+   * Submits an event. Returns false if the mode is strict and the event was not stored. Does not change or keep the
+   * event.
+   */
   public boolean accept(ObjectNode event) {
     try {
       return store(event) || mode != Mode.BLOCKING_STRICT;

@@ -15,9 +15,9 @@ public record SinkSettings(Mode mode, Batching batching, Truncation truncation) 
   /**
    * The queue of {@link Mode#BATCH}.
    *
-   * @param bufferSize events that may wait
-   * @param maxSize events in one batch
-   * @param maxWait for a batch to fill
+   * @param bufferSize the most events that may wait
+   * @param maxSize the most events in one batch
+   * @param maxWait how long to wait for a batch to fill
    */
   public record Batching(int bufferSize, int maxSize, Duration maxWait, Throttling throttling) {
     /** Sends what is waiting, as soon as the backend is free. */

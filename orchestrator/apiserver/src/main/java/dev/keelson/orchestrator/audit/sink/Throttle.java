@@ -4,7 +4,7 @@ import dev.keelson.orchestrator.audit.sink.SinkSettings.Throttling;
 import java.time.Duration;
 import java.time.Instant;
 
-/** A token bucket for batches. One thread. */
+/** A token bucket for batches. Only the sink's worker uses it. */
 final class Throttle {
   private final Throttling settings;
   private double tokens;

@@ -16,12 +16,12 @@ public record WebhookBackend(HttpEndpoint endpoint, Duration initialBackoff) imp
   private static final String HEAD =
       "{\"kind\":\"EventList\",\"apiVersion\":\"audit.k8s.io/v1\",\"metadata\":{},\"items\":[";
 
-  /** These three are kube-apiserver's. */
+  /** The timeout, attempts and backoff factor are kube-apiserver's. */
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
   private static final int ATTEMPTS = 5;
   private static final double BACKOFF_FACTOR = 1.5;
 
-  /** The server would give the same response again. */
+  /** A failure that a retry would not fix. */
   private static final class Rejected extends IOException {
     private static final long serialVersionUID = 1;
 

@@ -1,7 +1,7 @@
 /**
  * Where audit events go: a bounded queue in front of a log file or a webhook.
  *
- * <p>Enter at {@link dev.keelson.orchestrator.audit.sink.Sink}. Requests add to its queue; one worker for each sink
+ * <p>Start at {@link dev.keelson.orchestrator.audit.sink.Sink}. Requests add to its queue; one worker for each sink
  * owns the backend.
  *
  * <p>Must not know: requests, the policy.

@@ -19,11 +19,11 @@ import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import java.util.regex.Pattern;
 
-/** Gives each request its audit ID and, if there is a policy, records it. Any thread. */
+/** Gives each request its audit ID and, if there is a policy, records it. Thread-safe. */
 public final class Auditor implements AutoCloseable {
   private static final Pattern CLIENTS_ID = Pattern.compile("[!-~]{1,128}");
 
-  /** Both fit into the five seconds that the server takes to stop. */
+  /** This wait and {@link #FLUSH} together fit into the five seconds in which the server stops. */
   private static final Duration LAST_REQUESTS = Duration.ofMillis(500);
   private static final Duration FLUSH = Duration.ofSeconds(2);
 
@@ -57,13 +57,13 @@ public final class Auditor implements AutoCloseable {
   /**
    * Serves a request on this thread.
    *
-   * @param request takes the audit ID
+   * @param request serves the request, given its audit ID
    */
   public void run(HttpCall http, Consumer<String> request) {
     run(http, request, false);
   }
 
-  /** As {@link #run}, for a check before the body has arrived: it is recorded only if it rejects the request. */
+  /** Like {@link #run}, for a check before the body has arrived: it is recorded only if it rejects the request. */
   public void runCheck(HttpCall http, Consumer<String> check) {
     run(http, check, true);
   }

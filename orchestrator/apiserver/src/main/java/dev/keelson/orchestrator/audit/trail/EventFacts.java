@@ -30,7 +30,10 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** What is known of a request so far, and its form as an Event of audit.k8s.io/v1. Any thread. */
+/**
+ * Collects the facts about one request and builds its Events (audit.k8s.io/v1). Thread-safe, because the thread that
+ * times requests out may set the response.
+ */
 final class EventFacts {
   private static final int USER_AGENT_MAX = 1024;
 
@@ -82,7 +85,7 @@ final class EventFacts {
     annotations.putIfAbsent(key, value);
   }
 
-  /** The object completes the reference: the URL of a creation has no name. */
+  /** Records the request body. It also completes the objectRef, because the URL of a create has no name. */
   synchronized void request(JsonNode object, boolean keep) {
     var metadata = ApiObject.of(object).metadata();
     name = name.isEmpty() ? metadata.name() : name;
@@ -112,7 +115,7 @@ final class EventFacts {
     return code != 0;
   }
 
-  /** The fields are in the order of Kubernetes. The event shares the objects, so it must not be changed. */
+  /** Builds an event, with Kubernetes' field order. It shares the recorded objects, so it must not be changed. */
   synchronized Event event(Stage stage, Recording recording) {
     boolean isFirst = stage == Stage.REQUEST_RECEIVED;
     var event = Event.empty().setKind("Event").setApiVersion("audit.k8s.io/v1")
@@ -186,7 +189,7 @@ final class EventFacts {
     return recording.omitManagedFields() ? ManagedFields.omit(object) : object;
   }
 
-  /** Like other bodies, it is not parsed for a user who may not send it, nor on its way through a proxy. */
+  /** Parses the patch, unless the request was not authorized or is proxied; the same holds for other bodies. */
   private JsonNode patch() {
     if (isLongRunning() || !"allow".equals(annotations.get(AuditContext.DECISION))) {
       return MissingNode.getInstance();

@@ -52,14 +52,14 @@ record ImpliedAccess(List<String> verbs, String group, String resource, String n
     return Optional.of(new ImpliedAccess(List.of(verbs), "", "", namespace, ""));
   }
 
-  /** Empty if the policy would not record the same access through the Kubernetes API. */
+  /** Returns how the policy would record the same access through the Kubernetes API; empty if it would not. */
   Optional<Recording> recording(AuditPolicy policy, User user) {
     return verbs.stream().map(verb -> Attributes.ofResource(user, verb, group, resource, namespace, name))
         .map(access -> resource.isEmpty() ? policy.ofAnyResource(access) : policy.of(access))
         .filter(recording -> recording.level() != AuditLevel.NONE).findFirst();
   }
 
-  /** For the event's {@code objectRef}. */
+  /** Returns the target for the event's {@code objectRef}. */
   Optional<RequestInfo.Target> target() {
     return resource.isEmpty() ? Optional.empty()
         : Optional.of(new RequestInfo.Target(new GroupVersion(group, ""), namespace, resource, name, "", ""));

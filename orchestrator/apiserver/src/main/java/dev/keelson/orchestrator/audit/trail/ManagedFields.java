@@ -4,11 +4,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.value.Trees;
 
-/** The policy's {@code omitManagedFields}. */
+/** Implements the audit policy's {@code omitManagedFields}. */
 final class ManagedFields {
   private ManagedFields() {}
 
-  /** An object, list or table without them. The argument is not changed: it is still to be sent to the client. */
+  /** Returns an object, list or table without managedFields. The argument stays unchanged for the client. */
   static JsonNode omit(JsonNode document) {
     if (!(document instanceof ObjectNode object)) {
       return document;

@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** An event's {@code sourceIPs}. A client can choose all of them except the last, which is that of the connection. */
+/** Computes an event's {@code sourceIPs}. A client can forge all but the last, which is the peer's address. */
 final class SourceAddresses {
   private SourceAddresses() {}
 

@@ -16,7 +16,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 
-/** Decides when the events of one request are emitted. */
+/**
+ * Decides when the events of one request are emitted. The request's thread owns an instance; the thread that times
+ * requests out only sets the response in the {@link EventFacts}.
+ */
 final class Trail extends AuditContext {
   private static final User UNKNOWN = new User("", "", List.of(), Map.of());
 

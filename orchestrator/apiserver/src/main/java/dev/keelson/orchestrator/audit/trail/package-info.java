@@ -1,7 +1,7 @@
 /**
  * Turns requests into audit events.
  *
- * <p>Enter at {@link dev.keelson.orchestrator.audit.trail.Auditor}. A trail belongs to the thread of its request; only
+ * <p>Start at {@link dev.keelson.orchestrator.audit.trail.Auditor}. A trail belongs to the thread of its request; only
  * a timeout reaches it from another one.
  *
  * <p>Must not know: how requests are served.

@@ -15,7 +15,7 @@ public record AuthenticationConfig(List<JwtIssuer> issuers, Optional<Anonymous> 
   private static final int ISSUERS_MAX = 64;
 
   /**
-   * Where requests need no credentials.
+   * The paths on which anonymous requests are allowed.
    *
    * @param paths empty for all
    */
@@ -28,7 +28,7 @@ public record AuthenticationConfig(List<JwtIssuer> issuers, Optional<Anonymous> 
   /**
    * Parses and validates a file.
    *
-   * @param ownIssuer that of service account tokens
+   * @param ownIssuer the issuer of service account tokens
    */
   public static AuthenticationConfig read(TextFile file, String ownIssuer) throws IOException {
     return ConfigNode.read(file, "AuthenticationConfiguration", List.of("v1", "v1beta1", "v1alpha1"), root -> {

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 /**
  * Checks the claims of a verified token, and derives the user from them.
  *
- * @param requiredClaims names and values
+ * @param requiredClaims the value that each of these claims must have
  */
 public record ClaimMapping(Source username, Source groups, Source uid, Map<String, Source> extra,
     Map<String, String> requiredClaims, List<Rule> claimRules, List<Rule> userRules) {
@@ -72,7 +72,7 @@ public record ClaimMapping(Source username, Source groups, Source uid, Map<Strin
 
   private static final Object NULL = Values.of(MissingNode.getInstance());
 
-  /** What the flags {@code --oidc-*} can express. */
+  /** Creates the mapping for the flags {@code --oidc-*}. */
   public static ClaimMapping ofClaims(String username, String usernamePrefix, String groups, String groupsPrefix,
       Map<String, String> requiredClaims) {
     return new ClaimMapping(Source.ofClaim(username, usernamePrefix), Source.ofClaim(groups, groupsPrefix),

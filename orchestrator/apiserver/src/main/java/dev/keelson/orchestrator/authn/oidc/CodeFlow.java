@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 
 /**
  * The client's side of the authorization code flow (OpenID Connect Core, 3.1) with PKCE (RFC 7636). The client ID is
- * the issuer's first audience. Any thread that may block.
+ * the issuer's first audience. Thread-safe; its methods block on requests to the issuer.
  */
 public final class CodeFlow {
   private static final ObjectMapper JSON = new ObjectMapper();
@@ -37,7 +37,7 @@ public final class CodeFlow {
     this.clientId = issuer.audiences().getFirst();
   }
 
-  /** Where the browser logs in. */
+  /** Returns the URL at which the browser logs in. */
   public String authorizationUrl(Attempt attempt, List<String> scopes) throws IOException {
     var endpoint = endpoint("authorization_endpoint");
     var challenge = Base64.getUrlEncoder().withoutPadding()

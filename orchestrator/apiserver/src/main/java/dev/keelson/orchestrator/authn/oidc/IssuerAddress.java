@@ -17,22 +17,22 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
 
 /**
- * Where the keys of an issuer come from.
+ * The URLs and CAs of an OIDC issuer, and the HTTP requests to it.
  *
  * @param url the value of the claim {@code iss}
- * @param discoveryUrl of the discovery document
- * @param authorities empty for those of this machine
+ * @param discoveryUrl the URL of the discovery document
+ * @param authorities the trusted CAs; empty for the system's
  */
 public record IssuerAddress(String url, String discoveryUrl, List<X509Certificate> authorities) {
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
   private static final int REDIRECTS_MAX = 5;
 
-  /** With the standard discovery URL. */
+  /** Creates an address with the standard discovery URL. */
   public static IssuerAddress of(String url, List<X509Certificate> authorities) {
     return new IssuerAddress(url, url.replaceFirst("/$", "") + "/.well-known/openid-configuration", authorities);
   }
 
-  /** What is wrong with a text as the URL of an issuer or of its discovery document. */
+  /** Validates the URL of an issuer or of its discovery document, and returns the problem. */
   public static Optional<String> problem(String url) {
     if (!url.startsWith("https://")) {
       return Optional.of("the URL must start with https://");
@@ -41,12 +41,12 @@ public record IssuerAddress(String url, String discoveryUrl, List<X509Certificat
         : Optional.of("the URL must have a host, and no user name, password, query, fragment or space");
   }
 
-  /** The issuer as a label of metrics. */
+  /** Returns the hash that identifies the issuer in metrics. */
   String hash() {
     return "sha256:" + Sha256.hex(url);
   }
 
-  /** The body of a document; redirects are followed to https URLs, without the token. */
+  /** Fetches a document. Follows redirects only to https URLs, and without the token. */
   String fetch(String document, Optional<String> token) throws IOException {
     try {
       var tls = tls();

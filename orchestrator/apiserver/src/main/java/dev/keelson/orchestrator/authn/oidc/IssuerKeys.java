@@ -49,9 +49,9 @@ final class IssuerKeys implements AutoCloseable {
   private volatile State state = new State(JSON.missingNode(), List.of(), "", Instant.EPOCH);
 
   /**
-   * What is known after a fetch.
+   * The state after a fetch.
    *
-   * @param problem empty if that fetch has succeeded
+   * @param problem the error; empty if the fetch succeeded
    */
   private record State(JsonNode discovery, List<JWK> keys, String problem, Instant fetched) {}
 
@@ -80,7 +80,7 @@ final class IssuerKeys implements AutoCloseable {
     }
   }
 
-  /** The issuer's discovery document, as last fetched. May wait for one fetch. */
+  /** Returns the issuer's discovery document, as last fetched. May wait for one fetch. */
   JsonNode discovery() throws IOException {
     var now = state.discovery().isMissingNode() ? refresh() : state;
     if (now.discovery().isMissingNode()) {
@@ -89,7 +89,7 @@ final class IssuerKeys implements AutoCloseable {
     return now.discovery();
   }
 
-  /** Only asymmetric verifiers are used, and they refuse algorithms for other types of keys (RFC 8725, 3.1). */
+  /** Uses only asymmetric verifiers, which reject algorithms for other types of keys (RFC 8725, 3.1). */
   private static boolean isSigned(JWSObject token, JWK key) {
     var header = token.getHeader();
     if ((header.getKeyID() != null && !header.getKeyID().equals(key.getKeyID()))

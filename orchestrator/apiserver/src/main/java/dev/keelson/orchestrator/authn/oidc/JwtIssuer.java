@@ -6,7 +6,7 @@ import java.util.List;
  * The configuration of one issuer.
  *
  * @param audiences a token must have one of them
- * @param algorithms some of {@link #ALGORITHMS}
+ * @param algorithms the accepted subset of {@link #ALGORITHMS}
  */
 public record JwtIssuer(IssuerAddress address, List<String> audiences, List<String> algorithms, ClaimMapping mapping) {
   /** The asymmetric algorithms that kube-apiserver supports. */

@@ -15,12 +15,12 @@ import java.util.stream.Stream;
 /** Verifies the tokens of one issuer (OpenID Connect Core, 3.1.3.7). */
 record JwtVerifier(JwtIssuer issuer, IssuerKeys keys, InstantSource clock) {
   private static final ObjectMapper JSON = new ObjectMapper();
-  /** For an issuer whose clock is ahead; as in kube-apiserver. */
+  /** The allowed clock skew for {@code nbf}, as in kube-apiserver. */
   private static final Duration LEEWAY = Duration.ofMinutes(1);
 
   /** A parsed token. Its claims mean nothing before {@link #verify}. */
   record Jwt(JWSObject signed, ObjectNode claims) {
-    /** Empty for other formats, including unsigned tokens. */
+    /** Returns empty for other formats, including unsigned tokens. */
     static Optional<Jwt> parse(String token) {
       try {
         var signed = JWSObject.parse(token);

@@ -21,9 +21,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The ID tokens of all configured issuers. Any thread that may block. */
+/** Authenticates the ID tokens of all configured issuers. Thread-safe; it may block on a request to an issuer. */
 public final class OidcTokens implements TokenAuthenticator, AutoCloseable {
-  /** As in kube-apiserver; it saves the signature check and the expressions for a burst of requests. */
+  /** kube-apiserver's value. The cache saves the signature check and the expressions in a burst of requests. */
   private static final Duration CACHE_TTL = Duration.ofSeconds(10);
   private static final String METRICS = "apiserver_authentication_jwt_authenticator_";
 
@@ -44,7 +44,7 @@ public final class OidcTokens implements TokenAuthenticator, AutoCloseable {
     this.state = new State(Map.of(), new ResultCache<>(clock));
   }
 
-  /** Replaces the issuers without waiting for them. One whose address is unchanged keeps its keys. */
+  /** Replaces the issuers without waiting for them. An issuer whose address is unchanged keeps its keys. */
   public synchronized void configure(List<JwtIssuer> issuers) {
     var unused = new HashMap<IssuerAddress, IssuerKeys>();
     state.byIssuer.values().forEach(old -> unused.put(old.issuer().address(), old.keys()));
@@ -112,7 +112,7 @@ public final class OidcTokens implements TokenAuthenticator, AutoCloseable {
     }
   }
 
-  /** For logging in through the first issuer; empty if there is none. */
+  /** Returns the login flow of the first issuer; empty if there is no issuer. */
   public Optional<CodeFlow> codeFlow() {
     return state.byIssuer.values().stream().findFirst().map(first -> new CodeFlow(first.issuer(), first.keys()));
   }

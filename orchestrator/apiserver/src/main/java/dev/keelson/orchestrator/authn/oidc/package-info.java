@@ -1,7 +1,7 @@
 /**
  * Authentication with the ID tokens of OpenID Connect providers.
  *
- * <p>Enter at {@link dev.keelson.orchestrator.authn.oidc.OidcTokens}. Each issuer has a worker that fetches its keys.
+ * <p>Start at {@link dev.keelson.orchestrator.authn.oidc.OidcTokens}. Each issuer has a worker that fetches its keys.
  *
  * <p>Must not know: flags, permissions, storage.
  */

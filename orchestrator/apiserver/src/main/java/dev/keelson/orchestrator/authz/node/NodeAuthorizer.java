@@ -29,13 +29,13 @@ public final class NodeAuthorizer implements Authorizer {
   private static final String LEASES_NAMESPACE = "kube-node-lease";
   private static final Pattern SHARED_FILE = Pattern.compile(FileClient.PATH + "[0-9a-f]{64}");
 
-  /** Not a text of a refusal: some other authorizer may know. */
+  /** The objection for which the decision gives no reason: the node simply has no rule for the request. */
   private static final String UNKNOWN = "?";
 
   private final NodeIndex index;
   private final List<Rule> rules;
 
-  /** What every node may do is in the cluster role {@code system:node}, which has no binding. */
+  /** Takes the permissions common to all nodes from the ClusterRole {@code system:node}, which has no binding. */
   public NodeAuthorizer(NodeIndex index) {
     this.index = index;
     this.rules = BootstrapPolicy.load().stream()
@@ -82,7 +82,7 @@ public final class NodeAuthorizer implements Authorizer {
         && FileCatalog.KEY.equals(new ObjectKey(wanted.namespace(), wanted.name()));
   }
 
-  /** What is wrong with it; empty when nothing is. */
+  /** Returns why the request is not allowed; empty if it is allowed. */
   private String objection(Attributes wanted, String node) {
     return switch (wanted.group() + "/" + wanted.resource()) {
       case "/nodes" -> node(wanted, node);
@@ -104,7 +104,7 @@ public final class NodeAuthorizer implements Authorizer {
     return rules.stream().anyMatch(rule -> rule.allows(wanted)) ? "" : UNKNOWN;
   }
 
-  /** The name is compared, not looked up: kubelets read their node before it is there. */
+  /** The name is compared, not looked up: kubelets read their node before it exists. */
   private String node(Attributes wanted, String node) {
     if (!READING.contains(wanted.verb()) || !wanted.subresource().isEmpty() || wanted.name().equals(node)) {
       return general(wanted);
@@ -113,7 +113,7 @@ public final class NodeAuthorizer implements Authorizer {
         + ", only its own Node object";
   }
 
-  /** Its own, one by one or all that the selector leaves. What it may change, admission looks at. */
+  /** A node reads only its own pods, by name or by field selector. Admission restricts its writes. */
   private String pod(Attributes wanted, String node) {
     return switch (wanted.verb()) {
       case "get" -> wanted.subresource().isEmpty() ? related(wanted, node) : "cannot get subresource";
@@ -200,7 +200,7 @@ public final class NodeAuthorizer implements Authorizer {
     return isOwn(wanted, node) ? "" : "can only access CSINode with the same name as the requesting node";
   }
 
-  /** The name of something that is being created need not be known yet: admission looks at it. */
+  /** A create request has no name in its URL, so admission checks the name. */
   private static boolean isOwn(Attributes wanted, String node) {
     return wanted.name().equals(node) || (wanted.verb().equals("create") && wanted.name().isEmpty());
   }

@@ -13,8 +13,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The objects that the pods of each node use. A watch updates it with pods, volumes, attachments and slices, one at a
- * time for each kind; any thread may read.
+ * Indexes the objects that the pods of each node use. A watch updates it with pods, volumes, attachments and slices,
+ * one at a time for each kind; any thread may read.
  *
  * <p>For each node and object, it contains the set of pods that use it. Volumes are linked to the claims that they are
  * bound to.
@@ -33,7 +33,7 @@ public final class NodeIndex {
   private final Map<String, String> attachments = new ConcurrentHashMap<>();
   private final Map<String, String> slices = new ConcurrentHashMap<>();
 
-  /** A pod is new, or has changed. One that has ended, or that a kubelet only mirrors, uses nothing. */
+  /** Adds or replaces a pod. Terminated pods and mirror pods give access to no other objects. */
   public void putPod(Pod pod) {
     var node = pod.spec().nodeName();
     boolean idle = PodPhases.isEnded(pod) || pod.metadata().annotations().containsKey(MIRROR);
@@ -104,7 +104,7 @@ public final class NodeIndex {
     slices.remove(slice.name());
   }
 
-  /** Whether something on the node has to do with an object. */
+  /** Whether the object belongs to the node or is used by one of its pods. */
   boolean uses(String node, Reference object) {
     return switch (object.resource()) {
       case "pods" -> runs(node, object);

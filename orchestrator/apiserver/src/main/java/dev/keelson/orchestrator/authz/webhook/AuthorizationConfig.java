@@ -18,7 +18,7 @@ public final class AuthorizationConfig {
 
   private AuthorizationConfig() {}
 
-  /** Also reads the kubeconfig files that it names. */
+  /** Reads the file and the kubeconfig files that it names. */
   public static List<AuthorizerEntry> read(TextFile file) throws IOException {
     return ConfigNode.read(file, "AuthorizationConfiguration", List.of("v1", "v1beta1", "v1alpha1"), root -> {
       var nodes = root.fields("apiVersion", "kind", "authorizers").get("authorizers").items();

@@ -5,7 +5,7 @@ import dev.keelson.serving.metrics.MetricVector;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** kube-apiserver's metrics of authorizers. They outlive a reload. */
+/** The metrics of authorizers, with kube-apiserver's names. They survive a reload. Thread-safe. */
 final class AuthorizationMetrics {
   private static final String PREFIX = "apiserver_authorization_";
 

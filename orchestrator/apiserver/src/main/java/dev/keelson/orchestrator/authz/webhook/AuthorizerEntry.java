@@ -7,7 +7,7 @@ import java.util.Optional;
 /**
  * One authorizer of the chain.
  *
- * @param name for metrics
+ * @param name the label in metrics
  * @param webhook present if the type is Webhook
  */
 public record AuthorizerEntry(String type, String name, Optional<WebhookSettings> webhook) {

@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** The chain of authorizers. Its webhooks and its order can be replaced while it is in use. */
+/** The chain of authorizers. Thread-safe: its webhooks and its order can be replaced while it is in use. */
 public final class ConfiguredAuthorizers implements Authorizer {
   private final Map<String, Authorizer> builtIn;
   private final InstantSource clock;

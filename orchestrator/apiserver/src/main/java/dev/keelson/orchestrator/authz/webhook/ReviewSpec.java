@@ -13,11 +13,11 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** A request as the spec of a SubjectAccessReview, for a webhook and for its match conditions. */
+/** Converts a request to the spec of a SubjectAccessReview, for a webhook and for its match conditions. */
 final class ReviewSpec {
   private ReviewSpec() {}
 
-  /** For expressions over {@link #variables}. */
+  /** Returns the CEL environment that declares {@link #variables}. */
   static Language language() {
     var texts = Declared.list(Declared.TEXT, 0);
     var resource = strings("namespace", "verb", "group", "version", "resource", "subresource", "name");
@@ -35,12 +35,12 @@ final class ReviewSpec {
     return fields;
   }
 
-  /** Empty fields are present, so that expressions need no {@code has()} for them. */
+  /** Returns the CEL variables. Empty fields are present, so that expressions need no {@code has()} for them. */
   static Map<String, Object> variables(Attributes request) {
     return Map.of("request", Values.of(complete(request, "v1").json()));
   }
 
-  /** Without empty fields, as kube-apiserver sends it. */
+  /** Returns the spec without empty fields, as kube-apiserver sends it. */
   static SubjectAccessReviewSpec of(Attributes request, String version) {
     var spec = complete(request, version).omitEmpty();
     spec.resourceAttributes().toOptional().ifPresent(ResourceAttributes::omitEmpty);
@@ -63,7 +63,8 @@ final class ReviewSpec {
     var resource = spec.editResourceAttributes().setNamespace(request.namespace())
         .setVerb(request.verb()).setGroup(request.group()).setVersion(request.version())
         .setResource(request.resource()).setSubresource(request.subresource()).setName(request.name());
-    // Leaving a requirement out only makes the request look broader. An escaped value was not parsed.
+    // Leaving a requirement out only makes the request look broader. Values with escapes were not parsed, so they are
+    // left out.
     new TreeMap<>(request.selected()).forEach((field, value) -> {
       if (!value.contains("\\")) {
         resource.editFieldSelector().editRequirements()

@@ -17,9 +17,9 @@ import java.time.InstantSource;
 import java.util.Optional;
 import java.util.concurrent.TimeoutException;
 
-/** Asks a webhook with a SubjectAccessReview, and caches its decisions. */
+/** Sends SubjectAccessReviews to a webhook, and caches its decisions. Thread-safe. */
 final class WebhookAuthorizer implements Authorizer {
-  /** Reasons are cached. */
+  /** Reasons are truncated to bound the memory of the cache. */
   private static final int REASON_CHARACTERS_MAX = 1_024;
 
   private final String name;
@@ -43,7 +43,7 @@ final class WebhookAuthorizer implements Authorizer {
     return settings.conditions().isEmpty() ? ask(attributes) : unmatched(attributes).orElseGet(() -> ask(attributes));
   }
 
-  /** Empty if all conditions hold. A false condition takes precedence over one that fails. */
+  /** Returns the decision if the webhook is skipped. A false condition takes precedence over one that fails. */
   private Optional<Decision> unmatched(Attributes attributes) {
     var variables = ReviewSpec.variables(attributes);
     var error = "";
@@ -84,7 +84,7 @@ final class WebhookAuthorizer implements Authorizer {
     }
   }
 
-  /** No codec has checked the status. A view would take 1 or "true" for true. */
+  /** Reads the unvalidated status as a plain tree, because a typed view would take 1 or "true" for true. */
   private static Decision decision(JsonNode status) {
     var text = status.path("reason").asText("");
     var reason = text.substring(0, Math.min(text.length(), REASON_CHARACTERS_MAX));

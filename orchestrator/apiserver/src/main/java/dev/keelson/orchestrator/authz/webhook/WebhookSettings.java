@@ -8,9 +8,9 @@ import java.util.List;
 /**
  * The settings of an authorization webhook.
  *
- * @param version of the SubjectAccessReviews that it gets
+ * @param version the API version of the SubjectAccessReviews
  * @param authorizedTtl zero disables the cache, as does {@code unauthorizedTtl}
- * @param deniesOnFailure otherwise, the next authorizer is asked
+ * @param deniesOnFailure whether a failed call denies the request, instead of passing it to the next authorizer
  * @param conditions the webhook is skipped if one is false
  */
 public record WebhookSettings(HttpEndpoint endpoint, String version, Duration timeout, Duration authorizedTtl,

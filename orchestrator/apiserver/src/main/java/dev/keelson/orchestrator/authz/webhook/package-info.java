@@ -1,7 +1,8 @@
 /**
  * Authorization by webhooks, and the file that arranges them with the other authorizers.
  *
- * <p>Enter at {@link dev.keelson.orchestrator.authz.webhook.ConfiguredAuthorizers}. Each webhook has its own cache.
+ * <p>Start at {@link dev.keelson.orchestrator.authz.webhook.ConfiguredAuthorizers}. Webhooks are called on the
+ * request's thread, and each has a thread-safe cache.
  *
  * <p>Must not know: flags, storage, how a user was authenticated.
  */
