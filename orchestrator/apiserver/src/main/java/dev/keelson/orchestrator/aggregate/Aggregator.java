@@ -31,7 +31,10 @@ import java.util.random.RandomGenerator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Forwards requests to the servers of APIServices. One thread updates the APIServices; any thread may use them. */
+/**
+ * Forwards requests to the servers of APIServices. Thread-safe: changes of the registrations hold this object's lock,
+ * and request threads read them from a concurrent map.
+ */
 public final class Aggregator {
   private static final Logger LOG = LoggerFactory.getLogger(Aggregator.class);
 
@@ -48,10 +51,10 @@ public final class Aggregator {
   private Runnable failureListener = () -> { };
 
   /**
-   * Without any servers.
+   * Creates an aggregator without registrations.
    *
-   * @param own the certificate by which aggregated servers recognize this one; a new one before the old one expires
-   * @param names of the headers in which aggregated servers look for the user
+   * @param own supplies the current client certificate with which this server authenticates to aggregated servers
+   * @param names the names of the headers in which aggregated servers expect the user
    * @param random chooses among the endpoints of a service
    * @param sandboxed see {@link Relay}
    */
@@ -67,9 +70,9 @@ public final class Aggregator {
   }
 
   /**
-   * An APIService is there, or is another one now. One without a service is served here.
+   * Adds or replaces an APIService. If it has no service reference, this server serves the API itself.
    *
-   * @return whether calls go elsewhere than before
+   * @return whether the routing of requests has changed
    */
   public synchronized boolean put(APIService service) {
     var name = service.name();
@@ -112,7 +115,7 @@ public final class Aggregator {
     registrations.remove(service.name());
   }
 
-  /** Headers that tell the aggregated server who the user is (request-header authentication). */
+  /** Returns the headers that identify the user to the aggregated server (request-header authentication). */
   private List<Header> introduction(User user) {
     var headers = new ArrayList<Header>();
     headers.add(header(names.users().getFirst(), user.name()));
@@ -144,7 +147,7 @@ public final class Aggregator {
     return List.copyOf(registrations.values());
   }
 
-  /** Whether another server has this version of a group. */
+  /** Whether an aggregated server is registered for this group version. */
   public boolean has(GroupVersion version) {
     return find(version).isPresent();
   }
@@ -154,13 +157,13 @@ public final class Aggregator {
   }
 
   /**
-   * Answers, if another server has the version that is asked for.
+   * Forwards the request if an aggregated server is registered for its group version.
    *
-   * @return whether one has
+   * @return whether the request was forwarded
    */
   public boolean answer(ApiCall call, Availability availability) {
     var version = version(call).filter(this::has);
-    // Not only at the next check: after a rotation, the former certificate may be rejected within seconds.
+    // Do not wait for the next check: after a rotation, the old certificate may be rejected within seconds.
     version.ifPresent(_ -> renew());
     var registration = version.flatMap(this::find);
     registration.ifPresent(there -> pass(call, there, availability));
@@ -168,8 +171,9 @@ public final class Aggregator {
   }
 
   /**
-   * Requests for all resources, as controllers send them at start, do not wait for each server that does not respond.
-   * Other requests have such a server checked first, so that discovery knows it before any client has a response.
+   * Forwards a request. If the server is unavailable, a discovery request fails at once, so that starting controllers
+   * do not wait. A resource request checks the server again first, so that discovery is up to date before any client
+   * gets a response.
    */
   private void pass(ApiCall call, Registration registration, Availability availability) {
     if (!availability.isAvailable(registration.version())
@@ -187,7 +191,7 @@ public final class Aggregator {
     }
   }
 
-  /** The group version in a resource, discovery or OpenAPI request. */
+  /** Returns the group version of a resource, discovery or OpenAPI request. */
   private static Optional<GroupVersion> version(ApiCall call) {
     if (call.info().target().isPresent()) {
       return Optional.of(call.target().version());

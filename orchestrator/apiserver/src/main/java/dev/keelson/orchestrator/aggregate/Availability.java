@@ -64,7 +64,7 @@ public final class Availability implements AutoCloseable {
 
   private final Map<GroupVersion, Result> results = new ConcurrentHashMap<>();
   private final AtomicLong checks = new AtomicLong();
-  /** Written by the rounds alone. */
+  /** The OpenAPI documents. Only the periodic checks write this map. */
   private final Map<GroupVersion, AggregatedDocument> described = new ConcurrentSkipListMap<>(
       Comparator.comparing(GroupVersion::toString));
 
@@ -72,13 +72,15 @@ public final class Availability implements AutoCloseable {
   private final Worker worker;
 
   /**
-   * What a check has found.
+   * The result of a check.
    *
-   * @param number of the check, in the order in which checks began
+   * @param number the sequence number, in the order in which the checks began
    */
   private record Result(long number, APIResourceList resources) {}
 
-  /** @param own what this server has beside its registry, unless another one is registered for it */
+  /**
+   * @param own the group versions that this server serves outside its registry, unless an APIService overrides them
+   */
   public Availability(Aggregator aggregator, List<AggregatedVersion> own, Lookup lookup, InstantSource clock) {
     this.own = List.copyOf(own);
     this.served = new AtomicReference<>(this.own);
@@ -119,7 +121,7 @@ public final class Availability implements AutoCloseable {
     return result == null ? APIResourceList.ABSENT : result.resources();
   }
 
-  /** Whether the server of this version answered its last check. */
+  /** Whether the server of this version passed its last check. */
   boolean isAvailable(GroupVersion version) {
     return lastResources(version).resources().json().isArray();
   }
@@ -147,12 +149,12 @@ public final class Availability implements AutoCloseable {
     return latest.number() == number;
   }
 
-  /** The resources of aggregated servers; a new list instance after each change. */
+  /** Returns the resources of aggregated servers, as a new list instance after each change. */
   public List<AggregatedVersion> served() {
     return served.get();
   }
 
-  /** The OpenAPI documents of aggregated servers, kept while they are unavailable. */
+  /** Returns the OpenAPI documents of aggregated servers, including unavailable ones. */
   public List<AggregatedDocument> described() {
     return List.copyOf(described.values());
   }
@@ -166,7 +168,7 @@ public final class Availability implements AutoCloseable {
     return aggregator.registrations().isEmpty() ? Next.idle() : Next.after(well ? ROUND : ROUND_OF_TROUBLE);
   }
 
-  /** Checks all servers at the same time, so that one that hangs delays no other. Returns whether all are well. */
+  /** Checks all servers at the same time, so that one that hangs delays no other. Returns whether all are available. */
   private boolean check() {
     aggregator.renew();
     described.keySet().removeIf(version -> !aggregator.has(version));
@@ -229,7 +231,7 @@ public final class Availability implements AutoCloseable {
     return APIResourceList.of(JSON.readTree(read(registration, "/apis/" + registration.version())));
   }
 
-  /** One endpoint that answers is enough. */
+  /** Reads a path from the first endpoint that responds. */
   private byte[] read(Registration registration, String path) throws CallFailed, IOException {
     var destinations = registration.destinations(lookup, path).stream().limit(ENDPOINTS_ASKED_MAX).iterator();
     while (true) {

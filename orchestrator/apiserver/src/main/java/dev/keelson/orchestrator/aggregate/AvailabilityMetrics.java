@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
-/** Which APIServices this server has found unavailable, and how often. Any thread. */
+/** Counts which APIServices this server has found unavailable, and how often. Thread-safe. */
 final class AvailabilityMetrics {
   private final Map<String, Boolean> available = new ConcurrentHashMap<>();
   private final Map<Map<String, String>, Double> outages = new ConcurrentHashMap<>();
@@ -26,7 +26,9 @@ final class AvailabilityMetrics {
     outages.keySet().removeIf(labels -> !names.contains(labels.get("name")));
   }
 
-  /** The built-in APIServices, which are always available, are among {@code all}. */
+  /**
+   * @param all the names of all APIServices, including the built-in ones, which are always available
+   */
   List<Family> families(Supplier<List<String>> all) {
     return List.of(
         Family.labelled("aggregator_unavailable_apiservice", Kind.GAUGE,

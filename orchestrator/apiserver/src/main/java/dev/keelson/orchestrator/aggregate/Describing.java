@@ -19,10 +19,10 @@ final class Describing {
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final String DEFINITIONS = "#/definitions/";
 
-  /** The description of a server that has not responded: it is asked again the next time. */
+  /** The placeholder for a document that could not be read, so that the next check tries again. */
   private static final PackedJson UNKNOWN = PackedJson.of(JsonNodeFactory.instance.objectNode());
 
-  /** Reads a path of that server. */
+  /** Reads a path from the aggregated server. */
   interface Pages {
     byte[] read(String path) throws IOException;
   }
@@ -30,10 +30,10 @@ final class Describing {
   private Describing() {}
 
   /**
-   * What it says now.
+   * Fetches the current OpenAPI document of a group version.
    *
-   * @param before what it said when it was asked last; the long document is read only if the short one is another
-   * @return empty when it says nothing
+   * @param before the previous result; the large v2 document is fetched only if the hash in the v3 index has changed
+   * @return empty if the server has never returned a document
    */
   static Optional<AggregatedDocument> ask(GroupVersion version, Pages pages, Optional<AggregatedDocument> before) {
     var hash = hash(version, pages);
@@ -52,7 +52,7 @@ final class Describing {
     return JSON.readTree(pages.read(path));
   }
 
-  /** Empty when it has no document of its own for the version. */
+  /** Returns the hash from the OpenAPI v3 index; empty if the index does not list the version. */
   private static String hash(GroupVersion version, Pages pages) {
     try {
       var url = tree(pages, "/openapi/v3").path("paths").path(version.path()).path("serverRelativeURL").asText("");
@@ -62,7 +62,7 @@ final class Describing {
     }
   }
 
-  /** The paths of the version, and the definitions that they need. */
+  /** Extracts the paths of the version, and the definitions that they need. */
   static ObjectNode part(GroupVersion version, JsonNode document) {
     var part = JsonNodeFactory.instance.objectNode();
     var paths = part.putObject("paths");
@@ -87,7 +87,7 @@ final class Describing {
     return part;
   }
 
-  /** Servers since Kubernetes 1.27 keep apart what many paths take. Here each path has its own parameters. */
+  /** Inlines the shared parameters that servers since Kubernetes 1.27 refer to with $ref. */
   private static void resolve(ObjectNode paths, JsonNode shared) {
     for (var list : paths.findValues("parameters")) {
       for (int i = 0; i < list.size(); i++) {

@@ -20,11 +20,11 @@ import java.util.random.RandomGenerator;
 /**
  * An API group and version that another server serves.
  *
- * @param relay trusts that server, and is trusted by it
+ * @param relay forwards requests to that server over mutual TLS
  * @param random chooses among its endpoints
  */
 record Registration(String name, APIServiceSpec spec, Relay relay, RandomGenerator random) {
-  /** The reference of a webhook has the same fields, and a path. */
+  /** Views the service reference as a webhook's, which has the same fields plus a path. */
   static ServiceReference service(APIServiceSpec spec) {
     return ServiceReference.of(spec.service().json());
   }
@@ -33,13 +33,15 @@ record Registration(String name, APIServiceSpec spec, Relay relay, RandomGenerat
     return new GroupVersion(spec.group(), spec.version());
   }
 
-  /** @param resources what its server says; missing while it says nothing */
+  /**
+   * @param resources the server's discovery document; absent while the server is unavailable
+   */
   AggregatedVersion serving(APIResourceList resources) {
     return new AggregatedVersion(version(), Priority.of(spec), resources.json());
   }
 
   /**
-   * Where the service answers now, in random order.
+   * Returns the service's current endpoints, in random order.
    *
    * @param target path and query
    * @throws CallFailed when it has no endpoints; the message says what is missing

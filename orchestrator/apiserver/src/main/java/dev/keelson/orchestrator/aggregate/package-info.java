@@ -1,7 +1,7 @@
 /**
  * API aggregation: other servers that serve groups of this API.
  *
- * <p>Enter at {@link dev.keelson.orchestrator.aggregate.Aggregator}. A watch of the APIServices updates it; a worker
+ * <p>Start at {@link dev.keelson.orchestrator.aggregate.Aggregator}. A watch of the APIServices updates it; a worker
  * checks whether the servers are available.
  *
  * <p>Must not know: what such a server serves.

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One change of one object, before and after. Watchers with different selectors may see it differently, as at most
- * three {@link Change}s.
+ * three {@link Change}s. Thread-safe.
  */
 final class CacheEvent {
   private final long revision;
@@ -21,10 +21,8 @@ final class CacheEvent {
   private final AtomicReference<@Nullable Change> deleted = new AtomicReference<>();
 
   /**
-   * Created by the feed.
-   *
-   * @param receivedRevision the revision that watchers get for a deletion. A client continues after the last revision
-   *     it got, so as long as there may be other events of the same age, it is an earlier one
+   * @param receivedRevision the resourceVersion that watchers get for a deletion. A client resumes after the last one
+   *     it got, so this is lower than {@code revision} while more events of that revision follow
    */
   CacheEvent(long revision, long receivedRevision, Optional<Entry> before, Optional<Entry> after) {
     this.revision = revision;
@@ -50,17 +48,17 @@ final class CacheEvent {
     return receivedRevision < after;
   }
 
-  /** What it keeps from being forgotten: the object that it tells of. */
+  /** Returns the memory that this event retains, which is mostly its object. */
   long bytes() {
     return (long) Limits.EVENT_OVERHEAD_BYTES + after.or(() -> before).map(Entry::length).orElse(0);
   }
 
-  /** It is told: what has not changed since is read seldom. */
+  /** Compresses the object if it is still current, because it is rarely read once watchers have got the event. */
   void cool(Entries present) {
     after.filter(entry -> present.find(entry.key()).filter(entry::equals).isPresent()).ifPresent(Entry::cool);
   }
 
-  /** As a watcher with {@code selection} sees it; nothing if the object was and is none of those it watches. */
+  /** Returns the change for a watcher; empty if its selection matches neither the old nor the new object. */
   Optional<Change> seenBy(Selection selection) {
     boolean was = before.isPresent() && selection.selects(before.get());
     boolean is = after.isPresent() && selection.selects(after.get());

@@ -20,8 +20,8 @@ final class CacheRefusals {
   }
 
   /**
-   * A watch from a revision that the store does not have, as after a restore. kube-apiserver waits silently for that
-   * revision; 410 is the answer after which every client lists again.
+   * Rejects a watch from a revision that the store does not have, as after a restore. kube-apiserver waits silently for
+   * that revision; 410 is the response after which every client lists again.
    */
   static Refusal watchTooNew(long asked, long current) {
     return new Refusal(Reason.EXPIRED, "Too large resource version: %d, current: %d".formatted(asked, current),
@@ -32,12 +32,12 @@ final class CacheRefusals {
     return Refusals.expired("the store was restored to an earlier state; list again");
   }
 
-  /** A list as of a revision that was given up. */
+  /** Rejects a list at a revision that is no longer available. */
   static Refusal listTooOld() {
     return Refusals.expired("The resourceVersion for the provided list is too old.");
   }
 
-  /** The next page of such a list; {@code token} leads to the rest as it is now. */
+  /** Rejects an expired continue token. The new {@code token} continues the list at the current revision. */
   static Refusal continueTooOld(String token) {
     return Refusals.expired("The provided continue parameter is too old to display a consistent list result. You can"
         + " start a new list without the continue parameter, or use the continue token in this response to retrieve"
@@ -50,7 +50,7 @@ final class CacheRefusals {
     return Refusals.expired("too old resource version: %d (%d)".formatted(asked, oldest));
   }
 
-  /** The cache has not read its resource yet. */
+  /** Rejects a request that arrives before the cache's initial list is complete. */
   static Refusal notReady() {
     return Refusals.tooManyRequests("storage is (re)initializing", 1);
   }

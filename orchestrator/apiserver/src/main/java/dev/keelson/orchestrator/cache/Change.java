@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One change as watchers see it. All watchers that see it in the same way share this object and its encoded form.
+ * Thread-safe.
  *
  * <p>A deletion contains the last state of the object with the revision of the deletion, or with an earlier one while
  * more events of the same revision follow.
@@ -20,7 +21,7 @@ public final class Change implements WatchItem {
     DELETED
   }
 
-  /** Makes the bytes that are sent. There are few, or those that do the same are equal: watchers share the result. */
+  /** Encodes a change for sending. Equivalent renderings must be equal, so that watchers share the result. */
   @FunctionalInterface
   public interface Rendering {
     byte[] render(Change change);
@@ -30,9 +31,9 @@ public final class Change implements WatchItem {
   public static final Rendering JSON_LINE = Change::line;
 
   /**
-   * What is on its way to some watchers, and nothing more: an event is remembered for long after that.
+   * A linked list of encoded forms. They are held weakly, because an event is kept long after it was sent.
    *
-   * @param others made before
+   * @param others the forms that were encoded earlier
    */
   private record Rendered(Rendering by, WeakReference<byte[]> bytes, @Nullable Rendered others) {}
 
@@ -53,18 +54,18 @@ public final class Change implements WatchItem {
     return object;
   }
 
-  /** A client that has seen this change continues from here. */
+  /** Returns the revision from which a client resumes after this change. */
   @Override
   public long revision() {
     return object.revision();
   }
 
-  /** The same change for a watcher that has already received everything up to {@code revision} elsewhere. */
+  /** Returns the same change for a watcher that has already received everything up to {@code revision} elsewhere. */
   Change notBefore(long revision) {
     return revision() < revision ? new Change(type, object.at(revision)) : this;
   }
 
-  /** In another form; made once for all watchers that want the same at a time. For reading only. */
+  /** Encodes the change, once for all concurrent watchers. The caller must not modify the result. */
   public byte[] as(Rendering rendering) {
     Rendered others = null;
     for (Rendered known = rendered.get(); known != null; known = known.others()) {

@@ -13,8 +13,8 @@ import java.util.Base64;
  * The token for the next page of a list, in kube-apiserver's format (apiserver's storage/continue.go), so that a client
  * can use it with either server.
  *
- * @param revision of the list, {@link #INCONSISTENT} for the rest of a list whose moment is gone
- * @param key the first key that may come
+ * @param revision the list's revision; {@link #INCONSISTENT} to continue an expired list at the current revision
+ * @param key the lowest key of the next page
  */
 record ContinueToken(long revision, String key) {
   static final long INCONSISTENT = -1;
@@ -22,12 +22,12 @@ record ContinueToken(long revision, String key) {
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final String VERSION = "meta.k8s.io/v1";
 
-  /** Behind the object with {@code lastKey}. */
+  /** Returns the token for the page after {@code lastKey}. */
   static ContinueToken behind(String lastKey, long revision) {
     return new ContinueToken(revision, lastKey + '\0');
   }
 
-  /** The key's start is the request's own and is left out: a token cannot lead elsewhere. */
+  /** Encodes the token without the request's key prefix, so that it cannot point outside that prefix. */
   String encode(String prefix) {
     var token = JSON.createObjectNode().put("v", VERSION).put("rv", revision)
         .put("start", key.substring(prefix.length()));
@@ -56,7 +56,7 @@ record ContinueToken(long revision, String key) {
     return new ContinueToken(revision, prefix + (start.startsWith("/") ? start.substring(1) : start));
   }
 
-  /** As Go's path.Clean would leave it: a token made by hand must not step out of the request's namespace. */
+  /** Whether Go's path.Clean would leave the key unchanged. A forged token must not escape the namespace. */
   private static boolean isPlain(String start) {
     String relative = start.startsWith("/") ? start.substring(1) : start;
     return Arrays.stream(relative.split("/", -1))

@@ -22,9 +22,9 @@ final class Difference {
   }
 
   /**
-   * Deletions, then writes in the order of their revisions. It is unknown when an object was deleted, only that it no
-   * longer exists. A client that has received only some of the deletions continues from {@code before}, here or at
-   * another server: after any later revision it could miss the others.
+   * Returns deletions, then writes in the order of their revisions. It is unknown when an object was deleted, only that
+   * it no longer exists. A client that has received only some of the deletions continues from {@code before}, here or
+   * at another server: after any later revision it could miss the others.
    */
   static List<CacheEvent> of(Moment before, Moment after) {
     var difference = new Difference(before, after);

@@ -15,7 +15,6 @@ import org.jspecify.annotations.Nullable;
  * a reader that finds another number is too late.
  */
 final class EventRing {
-  /** What a place of the ring holds. */
   private record Numbered(long number, CacheEvent event) {}
 
   /**
@@ -30,22 +29,24 @@ final class EventRing {
   private final AtomicReference<Bounds> bounds;
   private final Consumer<CacheEvent> forgotten;
 
-  /** Owned by the feed. */
+  /** Only the feed's thread uses it. */
   private long bytes;
 
-  /** @param forgotten is notified of each event that goes, on the feed's thread */
+  /**
+   * @param forgotten is notified of each event that is dropped, on the feed's thread
+   */
   EventRing(Consumer<CacheEvent> forgotten) {
     this.forgotten = forgotten;
     bounds = new AtomicReference<>(new Bounds(new AtomicReferenceArray<>(Limits.RING_EVENTS_MIN), 0, 0, 0));
   }
 
-  /** Events up to {@code revision} are not available: watches that start before it are rejected. */
+  /** Marks the events up to {@code revision} as unavailable, so that watches from before it are rejected. */
   void begin(long revision) {
     Bounds now = bounds.get();
     bounds.set(new Bounds(now.slots(), now.first(), now.end(), Math.max(now.floor(), revision)));
   }
 
-  /** The feed only. Drops all events and begins at {@code revision}, which may be lower than theirs. */
+  /** Drops all events and restarts at {@code revision}, which may be lower than before. Only the feed calls it. */
   void restart(long revision) {
     long end = end();
     bytes = 0;
@@ -53,9 +54,9 @@ final class EventRing {
   }
 
   /**
-   * The feed only. Events come in order of their revisions, but for those before the last {@link #begin}.
+   * Appends an event. Only the feed calls it, in revision order except for events before the last {@link #begin}.
    *
-   * @param objects how many the resource has now
+   * @param objects the current number of objects of the resource
    */
   void add(CacheEvent event, int objects) {
     long bytesMax = Math.max(Limits.RING_BYTES_MAX, objects * Limits.RING_BYTES_PER_OBJECT);
@@ -76,17 +77,17 @@ final class EventRing {
     bounds.set(new Bounds(slots, first, now.end() + 1, floor));
   }
 
-  /** The oldest revision after which a watch can start. */
+  /** Returns the oldest revision after which a watch can start. */
   long floor() {
     return bounds.get().floor();
   }
 
-  /** The number that the next event will have. */
+  /** Returns the number that the next event will have. */
   long end() {
     return bounds.get().end();
   }
 
-  /** The number of the first event after {@code revision}; of the next one, if there is none. */
+  /** Returns the number of the first event after {@code revision}, or {@link #end} if there is none. */
   long numberAfter(long revision) {
     Bounds now = bounds.get();
     long low = now.first();
@@ -94,7 +95,7 @@ final class EventRing {
     while (low < high) {
       long middle = (low + high) >>> 1;
       Numbered event = now.slots().get(slot(now.slots(), middle));
-      // What is overwritten meanwhile was old.
+      // An event that was overwritten meanwhile counts as too old.
       if (event == null || event.number() != middle || event.event().revision() <= revision) {
         low = middle + 1;
       } else {
@@ -104,7 +105,7 @@ final class EventRing {
     return low;
   }
 
-  /** Empty when the event of that number, below {@link #end}, has been forgotten. */
+  /** Returns the event with a number below {@link #end}; empty if it has been dropped. */
   Optional<CacheEvent> event(long number) {
     Bounds now = bounds.get();
     if (number < now.first()) {

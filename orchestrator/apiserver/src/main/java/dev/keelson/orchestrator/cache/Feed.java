@@ -78,7 +78,7 @@ final class Feed implements AutoCloseable {
     this.worker = Workers.SYSTEM.named("feed").build(this::listAndWatch);
   }
 
-  /** Called by the first reader. It runs until the server ends. */
+  /** Starts the worker on the first call. It runs until {@link #close}. */
   void start() {
     if (!started.get() && started.compareAndSet(false, true)) {
       worker.start();
@@ -89,7 +89,6 @@ final class Feed implements AutoCloseable {
     return present;
   }
 
-  /** The events for watchers, which they read at their own pace. */
   EventRing ring() {
     return ring;
   }
@@ -98,12 +97,12 @@ final class Feed implements AutoCloseable {
     return moments;
   }
 
-  /** Changes when the store is found to have been restored. */
+  /** Returns how often the store was found to have been restored from a backup. */
   int restores() {
     return restores.get();
   }
 
-  /** All events up to this revision are in the ring, as long as it remembers them. */
+  /** Returns the revision up to which all events have been added to the ring. */
   long deliveredRevision() {
     return deliveredRevision.get();
   }
@@ -202,7 +201,10 @@ final class Feed implements AutoCloseable {
     return true;
   }
 
-  /** Authorization and informers want the same trees next, and entries do not keep theirs alive. */
+  /**
+   * Keeps parsed objects alive for a while: authorization and informers need them next, and entries hold them only
+   * weakly.
+   */
   private static void hold(List<Object> trees) {
     Workers.SYSTEM.named("hold-trees").firstAfter(Limits.TREES_HELD).start(() -> {
       trees.clear();
@@ -222,7 +224,7 @@ final class Feed implements AutoCloseable {
     watchers.all().filter(watcher -> watcher.isOutdated(now)).forEach(WatcherPosition::close);
   }
 
-  /** Whoever wants to know of it now lists the object. */
+  /** Compresses the object of an event that has left the ring; from now on only lists and gets read it. */
   private void forgotten(CacheEvent event) {
     present.now().ifPresent(now -> event.cool(now.entries()));
   }
@@ -280,7 +282,7 @@ final class Feed implements AutoCloseable {
         continue; // already delivered
       }
       revision = change.revision();
-      // Objects that share a lease end at one revision.
+      // Objects that share a lease are deleted at the same revision.
       boolean isLast = i + 1 == changes.size() || changes.get(i + 1).revision() > revision;
       Optional<Entry> before = entries.find(change.key());
       Optional<Entry> after = after(change);
@@ -300,7 +302,7 @@ final class Feed implements AutoCloseable {
     };
   }
 
-  /** How long the feed may collect further changes; zero if watchers must be woken now. */
+  /** Returns how long the feed may collect further changes; zero if watchers must be woken now. */
   private Duration timeout() {
     if (pending.isEmpty()) {
       return Limits.IDLE;
@@ -310,7 +312,7 @@ final class Feed implements AutoCloseable {
     return due ? Duration.ZERO : left;
   }
 
-  /** Watchers that are behind are woken too, and continue by themselves. */
+  /** Adds the pending events to the ring, and wakes the watchers that they concern. */
   private void notifyWatchers() {
     List<CacheEvent> events = List.copyOf(pending);
     int objects = present.now().orElseThrow().entries().size();

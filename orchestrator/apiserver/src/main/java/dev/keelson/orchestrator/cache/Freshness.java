@@ -9,7 +9,7 @@ import java.util.concurrent.atomic.AtomicReference;
 
 /**
  * Provides a snapshot that is recent enough for a reader: from the cache when it has reached the revision, or from the
- * store.
+ * store. Thread-safe; it runs on the reader's thread.
  */
 final class Freshness {
   private final ObjectStore store;
@@ -27,7 +27,7 @@ final class Freshness {
     this.cacheTimings = cacheTimings;
   }
 
-  /** For all read points except {@link ReadPoint.Exactly}, which cannot be awaited. */
+  /** Returns a snapshot for any read point except {@link ReadPoint.Exactly}, which cannot be awaited. */
   Moment moment(ReadPoint at) {
     return switch (at) {
       case ReadPoint.Any _ -> any();
@@ -38,13 +38,13 @@ final class Freshness {
     };
   }
 
-  /** The cached state, however old. */
+  /** Returns the cached state, however old. */
   Moment any() {
     feed.start();
     return await(0, Limits.FIRST_LIST_MAX).orElseThrow(CacheRefusals::notReady);
   }
 
-  /** With everything that was acknowledged before the call. */
+  /** Returns a snapshot with every write that was acknowledged before this call. */
   Moment latest() {
     long cached = feed.present().now().map(Moment::revision).orElse(0L);
     long head = store.currentRevision();
@@ -52,7 +52,7 @@ final class Freshness {
     return cached > head ? fromStore() : reach(head).orElseGet(this::fromStore);
   }
 
-  /** Not older than {@code revision}. */
+  /** Returns a snapshot at {@code revision} or later. */
   Moment notBefore(long revision) {
     Optional<Moment> reached = reach(revision);
     if (reached.isPresent()) {
@@ -81,7 +81,7 @@ final class Freshness {
     return reached;
   }
 
-  /** For etcd versions with unreliable progress notifications, and for a cache that cannot keep up. */
+  /** The fallback for etcd versions with unreliable progress notifications, and for a cache that cannot keep up. */
   private Moment fromStore() {
     return pages.everything(prefix).orElseThrow(CacheRefusals::listTooOld);
   }

@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.StreamSupport;
 
-/** Answers lists: from the cache if possible, otherwise from the store. */
+/** Serves lists on the request's thread: from the cache if possible, otherwise from the store. */
 final class Lists {
   private final ObjectStore store;
   private final StorePages pages;
@@ -110,7 +110,7 @@ final class Lists {
     return new Listing(revision, token.encode(selection.prefix()), remaining, items);
   }
 
-  /** From the store, as of {@code query}'s revision; empty when that has been given up. */
+  /** Lists from the store at the query's revision; empty if that revision was compacted. */
   private Optional<Listing> stored(PageQuery query, int limit, Selection selection) {
     return switch (store.page(query.limit(limit == 0 ? Limits.PAGE_ROWS : limit))) {
       case PageAnswer.Compacted _ -> Optional.empty();
@@ -121,7 +121,7 @@ final class Lists {
     };
   }
 
-  /** Takes pages until enough is selected. */
+  /** Reads pages until {@code limit} objects match. */
   private Listing limited(PageQuery first, PageAnswer.Page begun, int limit, Selection selection) {
     var items = new ArrayList<Entry>();
     PageQuery query = first;
@@ -160,7 +160,7 @@ final class Lists {
     throw CacheRefusals.listTooOld();
   }
 
-  /** Page after page, while it is taken. */
+  /** Reads further pages from the store as it is iterated. */
   private final class Rest implements Iterator<Entry> {
     private final Selection selection;
     private PageQuery query;
@@ -186,7 +186,7 @@ final class Lists {
 
     @Override
     public Entry next() {
-      if (!hasNext()) { // which turns the page
+      if (!hasNext()) { // also loads the next page
         throw new NoSuchElementException();
       }
       return entries.next();

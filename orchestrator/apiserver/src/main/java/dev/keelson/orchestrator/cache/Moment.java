@@ -5,6 +5,6 @@ import dev.keelson.orchestrator.cache.entry.Entries;
 /**
  * A snapshot of all objects of a resource as of one revision.
  *
- * @param revision every change up to it is in, none after it
+ * @param revision the snapshot has all changes up to this revision, and no later one
  */
 record Moment(long revision, Entries entries) {}

@@ -8,8 +8,8 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentSkipListMap;
 
 /**
- * The last few snapshots from which a first page was read, so that the next pages need not be read from the store. Any
- * thread.
+ * The last few snapshots from which a first page was read, so that the next pages need not be read from the store.
+ * Thread-safe.
  *
  * <p>They may contain versions that nothing else needs, so they are released when memory is short; the store still has
  * them. They expire before the store can compact their revision, so that the store decides when a continue token is too

@@ -14,7 +14,7 @@ final class Present {
   private final Condition moved = lock.newCondition();
   private volatile Optional<Refusal> unreadable = Optional.empty();
 
-  /** Empty before the first list. */
+  /** Returns the newest snapshot; empty before the first list. */
   Optional<Moment> now() {
     return moment.get();
   }
@@ -24,7 +24,7 @@ final class Present {
     wake();
   }
 
-  /** The objects cannot be read. Until the first moment, readers get this error instead of waiting. */
+  /** Reports that the objects cannot be read. Until the first snapshot, readers get this error instead of waiting. */
   void fail(Refusal refusal) {
     unreadable = Optional.of(refusal);
     wake();
@@ -39,7 +39,7 @@ final class Present {
     }
   }
 
-  /** The first moment seen at or after {@code revision}; empty when it does not come in time. */
+  /** Waits for a snapshot at {@code revision} or later; empty after the timeout. */
   Optional<Moment> await(long revision, Duration timeout) throws InterruptedException {
     Optional<Moment> seen = reached(revision);
     if (seen.isPresent()) {

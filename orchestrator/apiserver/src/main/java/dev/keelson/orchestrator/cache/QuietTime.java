@@ -6,19 +6,19 @@ import dev.keelson.orchestrator.storage.StoreChange;
 import dev.keelson.orchestrator.storage.StoreWatch;
 
 /**
- * Finds the revision since when a resource has not changed before it was listed. A new cache knows no events before its
- * first list, but a client that has listed the same state can start its watch from an older revision. So clients need
- * not list everything again after a restart of the server.
+ * Finds the revision of a resource's last change before the cache first listed it. Runs on the feed's thread. A new
+ * cache knows no events before its first list, but a client that has listed the same state can start its watch from an
+ * older revision. So clients need not list everything again after a restart of the server.
  *
- * <p>Existing objects tell when they were changed, but only the store's history tells of deletions. The first revision
- * of a history may lack its deletions: etcd before 3.5.16 compacts them (etcd #18089), and a restored store has no
- * history. Therefore the history is requested from a revision whose changes are known, and never from the one after it.
+ * <p>Existing objects carry their revision, but only the store's history shows deletions. The first revision of a
+ * history may lack its deletions: etcd before 3.5.16 compacts them (etcd #18089), and a restored store has no history.
+ * Therefore the history is requested from a revision whose changes are known, and never from the one after it.
  */
 final class QuietTime {
   /** Rounds of {@link CacheTimings#progressAgain}; a longer history means that the resource is not idle. */
   private static final int ROUNDS_MAX = 10;
 
-  /** The store reads its history of all resources for each, and at a server's start dozens of caches ask. */
+  /** Limits the search: the store scans the history of all resources for it, and dozens of caches start together. */
   private static final int REVISIONS_MAX = 10_000;
 
   private final ObjectStore store;
@@ -33,7 +33,7 @@ final class QuietTime {
     this.cacheTimings = cacheTimings;
   }
 
-  /** The revision of the last change, or a later one up to the list's own where that is not to be found out. */
+  /** Returns the revision of the last change or, if that is unknown, a later one up to the list's revision. */
   static long before(Moment listed, ObjectStore store, String prefix, CacheTimings cacheTimings)
       throws InterruptedException {
     return store.confirmsProgress()

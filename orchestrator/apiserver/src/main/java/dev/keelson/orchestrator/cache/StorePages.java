@@ -27,7 +27,7 @@ final class StorePages {
     this.decoder = decoder;
   }
 
-  /** All current objects; empty if the revision was compacted between pages, so the caller must retry. */
+  /** Reads all current objects; empty if the revision was compacted between pages, so the caller must retry. */
   Optional<Moment> everything(String prefix) {
     return everything(prefix, _ -> { });
   }
@@ -49,7 +49,7 @@ final class StorePages {
     }
   }
 
-  /** Whether the store lacks the moment's revision or has other objects at it; false if that was compacted. */
+  /** Whether the store lacks the snapshot's revision or has other objects at it; false if that was compacted. */
   boolean contradicts(Moment moment, String prefix) {
     var known = moment.entries().iterator();
     var query = new PageQuery(prefix, prefix, Limits.PAGE_ROWS, moment.revision());
@@ -81,7 +81,7 @@ final class StorePages {
     return Math.clamp(rows, 1, Limits.PAGE_ROWS_MAX);
   }
 
-  /** The readable objects; the others are logged. */
+  /** Decodes the objects, and logs and skips unreadable ones. */
   List<Entry> decoded(List<Stored> objects) {
     var entries = new ArrayList<Entry>(objects.size());
     for (Stored object : objects) {

@@ -14,7 +14,7 @@ import java.util.Spliterators;
 import java.util.stream.StreamSupport;
 
 /**
- * One client's watch. One thread reads from it; any thread may close it.
+ * One client's watch. Only the thread that serves the client calls {@link #next}; any thread may close it.
  *
  * <p>Events are not queued: it reads the ring when its client can receive more. If it falls behind the oldest event of
  * the ring, it ends, and the client continues from the last revision that it has seen, or lists again.
@@ -31,7 +31,7 @@ public final class Watch implements AutoCloseable {
 
   /**
    * @param state the initial events
-   * @param endOfState what follows them
+   * @param endOfState the bookmark that follows the initial events
    */
   Watch(Feed feed, WatcherPosition position, InstantSource time, WatchQuery query, Iterator<Entry> state,
       Optional<WatchItem.Bookmark> endOfState) {
@@ -48,7 +48,7 @@ public final class Watch implements AutoCloseable {
   }
 
   /**
-   * Waits for what comes next. An empty list is the end: time is over, it was closed, or it was too slow.
+   * Waits for the next items. Returns an empty list when the watch has timed out, was closed, or fell too far behind.
    *
    * @throws dev.keelson.orchestrator.status.Refusal 410 if the store was restored meanwhile
    */
@@ -56,7 +56,7 @@ public final class Watch implements AutoCloseable {
     while (!position.isOutdated(feed.restores()) && !position.isClosed() && time.instant().isBefore(end)) {
       List<WatchItem> batch = state();
       if (batch.isEmpty()) {
-        // before the ring is read: all events up to it are there
+        // Read this before the ring, so that the ring has all events up to it.
         long seen = Math.max(feed.deliveredRevision(), position.after());
         batch = events();
         if (batch.isEmpty() && bookmarkDue()) {
@@ -80,7 +80,7 @@ public final class Watch implements AutoCloseable {
     return state.hasNext();
   }
 
-  /** Whether the reader has taken all changes up to the revision, and waits for more. Any thread. */
+  /** Whether the reader has taken all changes up to the revision, and waits for more. Any thread may call it. */
   public boolean hasPassed(long revision) {
     return feed.deliveredRevision() >= revision && position.isIdle();
   }
@@ -131,11 +131,11 @@ public final class Watch implements AutoCloseable {
 
   private WatchItem.Bookmark bookmark(long seen) {
     nextBookmark = nextBookmark(time.instant(), end);
-    feed.requestProgress(); // for the next one
+    feed.requestProgress(); // so that the next bookmark has a newer revision
     return new WatchItem.Bookmark(seen, false);
   }
 
-  /** In a minute, and shortly before the end. */
+  /** A bookmark is due every minute, and shortly before the watch ends. */
   private static Instant nextBookmark(Instant now, Instant end) {
     Instant last = end.minus(Limits.BOOKMARK_BEFORE_END);
     Instant regular = now.plus(Limits.BOOKMARK_INTERVAL);

@@ -13,8 +13,8 @@ import java.util.Collections;
 import java.util.Optional;
 
 /**
- * The cached objects of one resource. Reads may wait up to three seconds for a recent state, so they belong on virtual
- * threads.
+ * The cached objects of one resource. Thread-safe. Reads may wait up to three seconds for a recent state, so they
+ * belong on virtual threads.
  *
  * <p>The cache is filled on the first request, and kept up to date from then on. A request that cannot be served gets a
  * {@link dev.keelson.orchestrator.status.Refusal}.
@@ -30,7 +30,9 @@ public final class WatchCache implements AutoCloseable {
   private final Lists lists;
   private final InstantSource time;
 
-  /** @param prefix of all keys of the resource, with a slash at its end: {@code /registry/pods/} */
+  /**
+   * @param prefix the resource's key prefix, ending in a slash: {@code /registry/pods/}
+   */
   public WatchCache(ObjectStore store, String prefix, EntryDecoder decoder, InstantSource time) {
     this(store, prefix, decoder, time, CacheTimings.DEFAULT);
   }
@@ -51,8 +53,8 @@ public final class WatchCache implements AutoCloseable {
   }
 
   /**
-   * For objects that get defaults from a schema. Earlier watchers may have seen them with another schema, so they have
-   * to list again even if no object has changed.
+   * Creates a cache for objects that get defaults from a schema. Earlier watchers may have seen them with another
+   * schema, so they have to list again even if no object has changed.
    */
   public static WatchCache ofFilledIn(ObjectStore store, String prefix, EntryDecoder decoder, InstantSource time) {
     return new WatchCache(store, prefix, decoder, time, CacheTimings.DEFAULT, false);
@@ -67,7 +69,7 @@ public final class WatchCache implements AutoCloseable {
     };
   }
 
-  /** One object, if the cache has already reached the revision. Neither waits nor starts to fill the cache. */
+  /** Returns an object if the cache has already reached the revision. Neither waits nor starts to fill the cache. */
   public Optional<Entry> peek(String key, long revision) {
     return feed.present().now().filter(now -> now.revision() >= revision).flatMap(now -> now.entries().find(key));
   }
@@ -76,7 +78,7 @@ public final class WatchCache implements AutoCloseable {
     return feed.present().now().isPresent();
   }
 
-  /** False for a cache that has not been filled. */
+  /** Whether the cache is filled, but has not reached the revision yet. */
   public boolean isBehind(long revision) {
     return feed.present().now().filter(now -> now.revision() < revision).isPresent();
   }
@@ -103,8 +105,8 @@ public final class WatchCache implements AutoCloseable {
   }
 
   /**
-   * Estimates the size of a list from its first objects, without waiting. An object that is only looked at counts a few
-   * bytes. 0 if the cache has not been filled.
+   * Estimates the size of a list from its first objects, without waiting. An object that is scanned but not selected
+   * counts a few bytes. Returns 0 if the cache has not been filled.
    */
   public long estimateBytes(Selection selection, long objectsMax) {
     return feed.present().now().map(now -> {
@@ -120,7 +122,7 @@ public final class WatchCache implements AutoCloseable {
     }).orElse(0L);
   }
 
-  /** How many watches there are. */
+  /** Returns the number of open watches. */
   public int watchers() {
     return feed.watchers();
   }
@@ -158,7 +160,7 @@ public final class WatchCache implements AutoCloseable {
         selection.candidates(moment.entries(), selection.prefix()).iterator(), end));
   }
 
-  /** From now on the ring has all that the watch wants, or it is refused. */
+  /** Rejects the watch if the ring no longer has all events after its revision. */
   private Watch checked(long revision, Watch watch) {
     long oldest = feed.ring().floor();
     if (revision < oldest) {

@@ -1,14 +1,14 @@
 package dev.keelson.orchestrator.cache;
 
-/** What a {@link Watch} returns: an event, a bookmark, or its end. */
+/** What a {@link Watch} returns: an event or a bookmark. */
 public sealed interface WatchItem permits Change, WatchItem.Bookmark {
-  /** A client that has seen this may go on from here. */
+  /** Returns the revision from which a client resumes after this item. */
   long revision();
 
   /**
-   * Everything up to {@code revision} has been given.
+   * Marks that all events up to {@code revision} have been delivered.
    *
-   * @param endOfState the first one, behind the state that was asked for ({@code k8s.io/initial-events-end})
+   * @param endOfState whether it ends the initial events ({@code k8s.io/initial-events-end})
    */
   record Bookmark(long revision, boolean endOfState) implements WatchItem {}
 }

@@ -12,7 +12,8 @@ import java.util.function.LongSupplier;
  * The position of a watcher in the ring, and where it waits for new events.
  *
  * <p>While the watcher reads, its own thread moves the position. While it waits, {@link Feed} offers it the events that
- * may concern it. It wakes at the first that it selects, and skips all before that. Guarded by the lock.
+ * may concern it. It wakes at the first that it selects, and skips all before that. The lock hands the position over
+ * between the two threads.
  */
 final class WatcherPosition {
   private final EventRing ring;
@@ -27,7 +28,7 @@ final class WatcherPosition {
   private boolean closed;
 
   /**
-   * Wants what {@code selection} takes, after the revision {@code after}.
+   * Starts at the first event after the revision {@code after}.
    *
    * @param offered see {@link Watchers#offered}
    * @param restores {@link Feed#restores} before anything was read for this watcher
@@ -50,12 +51,11 @@ final class WatcherPosition {
     return selection;
   }
 
-  /** The revision after which the watcher wants events. */
   long after() {
     return after;
   }
 
-  /** The number of the event to be looked at next. The watcher's own thread, as for {@link #moveOn}. */
+  /** Returns the number of the next event to read. Only the watcher's thread calls this and {@link #moveOn}. */
   long next() {
     return next;
   }
@@ -64,7 +64,7 @@ final class WatcherPosition {
     next++;
   }
 
-  /** What of an event concerns this watcher. */
+  /** Returns the event as this watcher sees it; empty if it is not selected or too old. */
   Optional<Change> seen(CacheEvent event) {
     if (event.revision() <= after) {
       return Optional.empty();
@@ -73,7 +73,7 @@ final class WatcherPosition {
     return event.isDeliveredBefore(after) ? change.map(shown -> shown.notBefore(after)) : change;
   }
 
-  /** Waits for an event that is wanted, for {@link #close}, or until patience ends. */
+  /** Waits for a selected event, for {@link #close}, or for the timeout. */
   void sleep(Duration timeout) throws InterruptedException {
     lock.lockInterruptibly();
     try {
@@ -95,9 +95,9 @@ final class WatcherPosition {
   }
 
   /**
-   * The feed: these events are in the ring now, the first one under {@code number}.
+   * Wakes the watcher if it selects one of the new events, which start at {@code number}. Only the feed calls it.
    *
-   * @return whether the watcher has something to do
+   * @return whether the watcher is awake
    */
   boolean offer(List<CacheEvent> events, long number) {
     lock.lock();

@@ -10,14 +10,15 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
 /**
- * The watchers of one resource. Those that select by the value of a field, as each node does with its pods, are
- * indexed by it, so that an event costs the same with five nodes as with 5,000. Any thread; only the feed offers.
+ * The watchers of one resource. Those that select by the value of a field, as each node does with its pods, are indexed
+ * by it, so that an event costs the same with five nodes as with 5,000. Thread-safe; only the feed calls
+ * {@link #offer}.
  */
 final class Watchers {
   private final Set<WatcherPosition> all = ConcurrentHashMap.newKeySet();
   private final Set<WatcherPosition> unindexed = ConcurrentHashMap.newKeySet();
   private final Map<IndexedValue, Set<WatcherPosition>> byValue = new ConcurrentHashMap<>();
-  /** Those that have ever been selected by. There are at most two. */
+  /** The indexed fields that any watcher has ever selected by. There are at most two. */
   private final Set<String> fields = ConcurrentHashMap.newKeySet();
   private volatile long offered;
 
@@ -55,7 +56,7 @@ final class Watchers {
   }
 
   /**
-   * Wakes those that want one of these events, which are in the ring from {@code number} on.
+   * Wakes the watchers that select one of these events, which are in the ring from {@code number} on.
    *
    * @return how many watchers have something to do
    */

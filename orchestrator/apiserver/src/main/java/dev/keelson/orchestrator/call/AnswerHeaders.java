@@ -8,7 +8,7 @@ import java.util.List;
 
 /** The headers of every response. */
 record AnswerHeaders(String auditId, Flow flow) {
-  /** A list that takes more; each warning has a header of its own, as clients from Go expect it. */
+  /** Returns a mutable list. Each warning gets its own header, as Go clients expect. */
   List<Header> of(Collection<String> warnings) {
     var headers = new ArrayList<>(List.of(
         new Header("audit-id", auditId),

@@ -6,7 +6,7 @@ import java.io.InterruptedIOException;
 import java.io.OutputStream;
 import java.util.Arrays;
 
-/** An output stream for a long response, which is sent piece by piece. */
+/** An output stream for a long response, which is sent in chunks. The request's thread writes it. */
 final class AnswerOutput extends OutputStream {
   private final PacedStream stream;
   private byte[] piece = new byte[Limits.PIECE_BYTES];

@@ -26,7 +26,7 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
-/** An authenticated request and its response. Owned by one thread; another one may reject it after a timeout. */
+/** An authenticated request and its response. The request's thread owns it; another thread may time it out. */
 public final class ApiCall {
   private final HttpCall http;
   private final RequestInfo info;
@@ -40,15 +40,15 @@ public final class ApiCall {
   private volatile @Nullable PacedStream answer;
 
   /**
-   * A call that was authenticated.
+   * Creates a call without a flow, served as in the latest release.
    *
-   * @param auditId names this request in logs and in the answer
+   * @param auditId identifies the request in logs and in the response
    */
   public ApiCall(HttpCall http, RequestInfo info, User user, String auditId) {
     this(http, info, user, auditId, Flow.NONE, Release.LATEST);
   }
 
-  /** A call that was sorted into a flow, and is served as the given release serves it. */
+  /** Creates a call that flow control has classified, served as in the given Kubernetes release. */
   public ApiCall(HttpCall http, RequestInfo info, User user, String auditId, Flow flow, Release release) {
     this.http = http;
     this.info = info;
@@ -66,7 +66,7 @@ public final class ApiCall {
     return info;
   }
 
-  /** Only for requests for a resource. */
+  /** Returns the requested resource; throws for a non-resource request. */
   public RequestInfo.Target target() {
     return info.target().orElseThrow();
   }
@@ -83,7 +83,7 @@ public final class ApiCall {
     return user;
   }
 
-  /** The body's media type without parameters, in lower case; empty if the request has none. */
+  /** Returns the body's media type without parameters, in lower case; empty if the request has none. */
   public String contentType() {
     var header = http.header("content-type").orElse("");
     int parameters = header.indexOf(';');
@@ -94,7 +94,7 @@ public final class ApiCall {
     return Query.of(http);
   }
 
-  /** With which the answer began; 0 while there is none. */
+  /** Returns the status code of the response; 0 before it has started. */
   public int status() {
     return status.get();
   }
@@ -104,7 +104,7 @@ public final class ApiCall {
     warnings.add(text);
   }
 
-  /** Answers with a document, in the encoding that the client accepts. */
+  /** Responds with a document, in the encoding that the client accepts. */
   public void reply(int code, JsonNode document) {
     if (http instanceof InProcessCall local && document instanceof ObjectNode object) {
       audit.responseObject(document);
@@ -118,7 +118,7 @@ public final class ApiCall {
     replyBytes(code, acceptance.contentType(), body);
   }
 
-  /** Answers with what is encoded already; long ones are compressed when the client can read that. */
+  /** Responds with an encoded body, which is compressed if it is long and the client accepts gzip. */
   public void replyBytes(int code, String contentType, byte[] body) {
     start(code, true);
     var all = headers.of(warnings);
@@ -126,19 +126,19 @@ public final class ApiCall {
     http.respond(code, contentType, shorter, all);
   }
 
-  /** Answers with exactly this. */
+  /** Responds with exactly this body and these headers. */
   public void replyAsIs(int code, String contentType, byte[] body, Map<String, String> exactly) {
     start(code, true);
     http.respond(code, contentType, body, exactly);
   }
 
-  /** The same with headers whose names may repeat. */
+  /** Responds with exactly this body and these headers, whose names may repeat. */
   public void replyAsIs(int code, String contentType, byte[] body, List<Header> exactly) {
     start(code, true);
     http.respond(code, contentType, body, exactly);
   }
 
-  /** An answer too long to be held; compressed when the client can read that. Closing it ends the answer. */
+  /** Starts a streamed response, compressed if the client accepts gzip. Closing the stream ends the response. */
   public OutputStream stream(int code, String contentType) throws IOException {
     start(code, false);
     var all = headers.of(warnings);
@@ -152,7 +152,7 @@ public final class ApiCall {
     return compress ? Compression.compress(output) : output;
   }
 
-  /** Breaks off a long answer when its client has read nothing since this was last called. */
+  /** Aborts a streamed response if its client has read nothing since the previous call. */
   public void hurry() {
     var begun = answer;
     if (begun != null) {
@@ -160,12 +160,12 @@ public final class ApiCall {
     }
   }
 
-  /** A watch. */
+  /** Starts the response to a watch. */
   public AnswerStream begin(int code, String contentType) {
     return begin(code, contentType, List.of());
   }
 
-  /** A watch of an {@link InProcessCall}. */
+  /** Starts the response to a watch of an {@link InProcessCall}. */
   public void begin(ChangeStream changes) {
     start(200, false);
     ((InProcessCall) http).respond(changes);
@@ -185,13 +185,13 @@ public final class ApiCall {
     return TextSocket.open(http, headers.of(warnings), disconnected);
   }
 
-  /** Answers 101 Switching Protocols with the headers of another server. */
+  /** Responds with 101 Switching Protocols with the headers of another server. */
   public Tunnel upgrade(List<Header> exactly) {
     start(101, false);
     return http.upgrade(exactly);
   }
 
-  /** A Status for a refusal. */
+  /** Responds with the Status object of an error. */
   public void refuse(Refusal refusal) {
     var document = StatusJson.of(refusal);
     audit.responseObject(document);

@@ -15,7 +15,7 @@ import java.util.zip.GZIPOutputStream;
 final class Compression {
   private Compression() {}
 
-  /** @param headers take what a compressed body needs */
+  /** Compresses the body if that is worthwhile, and then adds the encoding to {@code headers}. */
   static byte[] apply(HttpCall call, byte[] body, List<Header> headers) {
     if (!isLong(call, body) || !isWanted(call)) {
       return body;
@@ -53,7 +53,7 @@ final class Compression {
     return compressed.toByteArray();
   }
 
-  /** The quickest level: the network is seldom the narrow place. */
+  /** Uses the fastest level, because the network is rarely the bottleneck. */
   private static final class FastGzip extends GZIPOutputStream {
     FastGzip(OutputStream out) throws IOException {
       super(out, 16 << 10);

@@ -6,7 +6,7 @@ import dev.keelson.serving.http.HttpCall;
 
 /** A request from this process. Its client takes trees, so a response need not be encoded and parsed again. */
 public interface InProcessCall extends HttpCall {
-  /** The client does not change the document, and the server must not change it any more. */
+  /** Responds with a tree, which neither the client nor the server may change afterwards. */
   void respond(int code, ObjectNode document);
 
   /** Whether a list may consist of the cache's frozen trees, which lack their managedFields. */

@@ -13,10 +13,10 @@ final class Limits {
 
   static final int WARNING_CHARACTERS_MAX = 480;
 
-  /** Pieces of long answers: what the socket takes in one go, more or less. */
+  /** The chunk size of streamed responses: about what a socket accepts in one write. */
   static final int PIECE_BYTES = 64 << 10;
 
-  /** After each piece, the thread of a busy server waits for its turn again. So a long answer gets larger ones. */
+  /** Beyond this length the chunks get larger, because on a busy server the thread is rescheduled after each. */
   static final int LONG_BYTES_MIN = 1 << 20;
   static final int LONG_PIECE_BYTES = 256 << 10;
 

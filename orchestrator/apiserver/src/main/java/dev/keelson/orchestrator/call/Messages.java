@@ -13,7 +13,7 @@ public final class Messages {
 
   private Messages() {}
 
-  /** Whether there is a message for such objects, as clients name them: {@code apps/v1}. */
+  /** Whether the kind has a protobuf message; {@code apiVersion} is for example {@code apps/v1}. */
   public static boolean isKnown(String apiVersion, String kind) {
     return kind(apiVersion, kind).isPresent();
   }
@@ -22,7 +22,7 @@ public final class Messages {
     return kind(document).isPresent();
   }
 
-  /** A document of a known kind, in its envelope. */
+  /** Encodes a document of a known kind, in Kubernetes' protobuf envelope. */
   public static byte[] of(JsonNode document) {
     var kind = kind(document).orElseThrow(
         () -> new IllegalArgumentException("no protobuf message for kind " + document.path("kind").asText()));

@@ -25,13 +25,13 @@ public final class StatusJson {
     return status.setCode(refusal.code()).tree();
   }
 
-  /** A deletion that has taken place. */
+  /** Returns the Status of a successful deletion. */
   public static ObjectNode deleted(Resource resource, String name, String uid) {
     return head("Success")
         .setDetails(details(new Details(name, resource.group(), resource.plural(), uid, List.of(), 0))).tree();
   }
 
-  /** A subresource that has no object of its own to show, such as a binding. */
+  /** Returns the Status of a successful create that has no object to return, such as a binding. */
   public static ObjectNode created() {
     return head("Success").setCode(201).tree();
   }

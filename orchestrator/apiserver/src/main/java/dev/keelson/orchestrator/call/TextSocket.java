@@ -11,8 +11,8 @@ import java.util.Base64;
 import java.util.List;
 
 /**
- * An answer that is streamed over a WebSocket: watch events as texts, logs as bytes. Messages from the client are
- * ignored. One thread writes.
+ * A response that is streamed over a WebSocket: watch events as texts, logs as bytes. Messages from the client are
+ * ignored. The request's thread writes; a thread "socket" waits for the client to close.
  */
 public final class TextSocket {
   private final BlockingWebSocket socket;
@@ -63,7 +63,7 @@ public final class TextSocket {
     }
   }
 
-  /** Closes the connection with an error code, so that the client sees that the answer is incomplete. */
+  /** Closes the connection with an error code, so that the client sees that the response is incomplete. */
   public void breakOff() {
     socket.close(BlockingWebSocket.INTERNAL_ERROR);
   }

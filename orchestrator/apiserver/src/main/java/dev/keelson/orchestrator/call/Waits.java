@@ -25,14 +25,14 @@ public final class Waits {
     ScopedValue.where(CURRENT, this).run(request);
   }
 
-  /** The request that this thread serves, if there is one, starts to wait. */
+  /** Notes that this thread's request, if there is one, starts to wait. */
   public static void begin() {
     if (CURRENT.isBound()) {
       CURRENT.get().since = CURRENT.get().clock.instant();
     }
   }
 
-  /** It continues. Has no effect if it was not waiting. */
+  /** Notes the end of the wait. Has no effect if the request was not waiting. */
   public static void end() {
     if (CURRENT.isBound()) {
       CURRENT.get().stop();

@@ -11,7 +11,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 
-/** An encoded aggregated document with its ETag. */
+/** An encoded aggregated discovery document with its ETag. Immutable. */
 final class Aggregate {
   private final String contentType;
   private final byte[] body;
@@ -23,7 +23,9 @@ final class Aggregate {
     this.tag = tag;
   }
 
-  /** @param version of the document: {@code v2} or {@code v2beta1} */
+  /**
+   * @param version the document's version: {@code v2} or {@code v2beta1}
+   */
   static Aggregate of(String version, List<APIGroupDiscovery> groups) {
     var document = JsonNodeFactory.instance.objectNode()
         .put("kind", "APIGroupDiscoveryList").put("apiVersion", "apidiscovery.k8s.io/" + version);

@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 final class AggregateChoice {
   private AggregateChoice() {}
 
-  /** The document's version, {@code v2} or {@code v2beta1}, if it is what the client likes best. */
+  /** Returns {@code v2} or {@code v2beta1} if the first media type in the header is the aggregated document. */
   static Optional<String> of(String accept) {
     return Stream.of(accept.split(",", -1)).map(AggregateChoice::version).findFirst().flatMap(version -> version);
   }

@@ -9,7 +9,7 @@ import dev.keelson.orchestrator.types.apidiscovery.v2.APISubresourceDiscovery;
 import dev.keelson.orchestrator.types.apidiscovery.v2.APIVersionDiscovery;
 import dev.keelson.orchestrator.types.meta.v1.GroupVersionKind;
 
-/** All groups in one document (apidiscovery.k8s.io, KEP-3352). */
+/** Builds aggregated discovery, which has all groups in one document (apidiscovery.k8s.io, KEP-3352). */
 final class AggregatedDocuments {
   private final Registry registry;
 

@@ -8,10 +8,10 @@ import dev.keelson.orchestrator.types.meta.v1.APIResourceList;
  * An API group and version that another server serves.
  *
  * @param priority its place in discovery
- * @param resources what its server says (APIResourceList); missing while it says nothing
+ * @param resources the server's APIResourceList; missing while the server is unavailable
  */
 public record AggregatedVersion(GroupVersion version, Priority priority, JsonNode resources) {
-  /** Whether it is known what is served. */
+  /** Whether the server's resources are known. */
   public boolean isCurrent() {
     return APIResourceList.of(resources).resources().json().isArray();
   }

@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 /**
  * All discovery documents of this server and the aggregated ones, by path without a trailing slash.
  *
- * @param aggregated by path and version: {@code /apis v2}
+ * @param aggregated the aggregated documents, by path and version, such as {@code /apis v2}
  */
 record DiscoveryDocuments(
     Registry registry, List<AggregatedVersion> others, Map<String, ObjectNode> legacy,

@@ -10,8 +10,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The discovery pages, by path without a trailing slash. They are created again on the first request after the registry
- * has changed.
+ * Serves the discovery documents, and rebuilds them on the first request after the served resources have changed.
+ * Thread-safe.
  */
 public final class DiscoveryPages {
   private final Supplier<Registry> registry;
@@ -22,8 +22,8 @@ public final class DiscoveryPages {
   /**
    * The documents are built at the first request.
    *
-   * @param registry what is served now
-   * @param others what is served beside it; another list when it has changed
+   * @param registry supplies the resources that this server serves
+   * @param others supplies the group versions outside the registry, such as those of aggregated servers
    * @param serverAddress host and port, for clients inside the cluster
    */
   public DiscoveryPages(
@@ -48,7 +48,7 @@ public final class DiscoveryPages {
     return documents().legacy().keySet().stream().sorted().toList();
   }
 
-  /** Answers, if this is a page of discovery. */
+  /** Responds and returns true if the request is for a discovery document. */
   public boolean answer(ApiCall call) {
     var path = call.info().path().replaceAll("/+$", "");
     var all = documents();
@@ -65,7 +65,7 @@ public final class DiscoveryPages {
     return true;
   }
 
-  /** The newest version of the aggregated document that the client can read, by its own order of preference. */
+  /** Returns the version of the aggregated document, if the client prefers that format. */
   private static Optional<String> wanted(HttpCall call) {
     return call.header("accept").flatMap(AggregateChoice::of);
   }

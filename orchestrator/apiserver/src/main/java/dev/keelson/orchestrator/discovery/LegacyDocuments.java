@@ -17,7 +17,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The discovery documents of single groups and versions. */
+/** Builds the discovery documents of single groups and versions. */
 final class LegacyDocuments {
   private static final int HASH_BYTES = 8;
 
@@ -27,19 +27,19 @@ final class LegacyDocuments {
     this.registry = registry;
   }
 
-  /** {@code /api}. */
+  /** Builds {@code /api}. */
   APIVersions versions(String serverAddress) {
     return APIVersions.empty().setKind("APIVersions").setVersions(List.of("v1")).setServerAddressByClientCIDRs(
         List.of(ServerAddressByClientCIDR.empty().setClientCIDR("0.0.0.0/0").setServerAddress(serverAddress)));
   }
 
-  /** An item of {@code /apis}. {@link Ranking} chooses its preferred version. */
+  /** Builds an item of {@code /apis}. {@link Ranking} chooses its preferred version. */
   APIGroup group(String name) {
     return APIGroup.empty().setName(name)
         .setVersions(registry.versions(name).stream().map(LegacyDocuments::version).toList());
   }
 
-  /** {@code /apis/apps}. */
+  /** Builds a group's page, such as {@code /apis/apps}. */
   static APIGroup page(APIGroup group) {
     return APIGroup.empty().setKind("APIGroup").setApiVersion("v1").setName(group.name())
         .setVersions(group.versions()).setPreferredVersion(group.preferredVersion());
@@ -49,7 +49,7 @@ final class LegacyDocuments {
     return GroupVersionForDiscovery.empty().setGroupVersion(version.toString()).setVersion(version.version());
   }
 
-  /** {@code /api/v1}, {@code /apis/apps/v1}. */
+  /** Builds a version's page, such as {@code /api/v1} or {@code /apis/apps/v1}. */
   APIResourceList resources(GroupVersion version) {
     var document = APIResourceList.empty().setKind("APIResourceList");
     if (!version.group().isEmpty()) {
@@ -91,7 +91,7 @@ final class LegacyDocuments {
     return Stream.of(Verb.values()).filter(resource.verbs()::contains).map(Verb::text).toList();
   }
 
-  /** Says which version objects are stored in, without saying it (apiserver's StorageVersionHash). */
+  /** Returns an opaque hash of the version in which objects are stored (apiserver's StorageVersionHash). */
   private static String hash(Resource resource) {
     var version = resource.version();
     var text = version.group() + "/" + version.version() + "/" + resource.kind();

@@ -17,8 +17,8 @@ final class Merging {
   private Merging() {}
 
   /**
-   * Adds them to {@code /apis}. Servers that do not respond are included too, as in Kubernetes: when a namespace is
-   * deleted, their objects must not be taken for deleted.
+   * Adds the versions to {@code /apis}. Servers that do not respond are included too, as in Kubernetes: when a
+   * namespace is deleted, their objects must not be taken for deleted.
    */
   static void add(APIGroupList list, List<AggregatedVersion> others) {
     var groups = list.editGroups();
@@ -32,8 +32,8 @@ final class Merging {
   }
 
   /**
-   * Adds them to an APIGroupDiscoveryList. Versions of servers that do not respond are marked as stale, so that clients
-   * know what is missing.
+   * Adds the versions to an APIGroupDiscoveryList. Versions of servers that do not respond are marked as stale, so that
+   * clients know what is missing.
    */
   static void add(List<APIGroupDiscovery> groups, List<AggregatedVersion> others) {
     for (var other : others) {
@@ -48,7 +48,7 @@ final class Merging {
     }
   }
 
-  /** A resource of an APIResourceList; subresources come after what they belong to. */
+  /** Adds one item of an APIResourceList, in which subresources follow their resource. */
   private static void add(List<APIResourceDiscovery> resources, APIResource resource, GroupVersion version) {
     var name = resource.name();
     var kind = GroupVersionKind.empty().setGroup(resource.hasGroup() ? resource.group() : version.group())

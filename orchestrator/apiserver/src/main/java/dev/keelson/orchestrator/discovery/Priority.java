@@ -8,8 +8,8 @@ import dev.keelson.orchestrator.types.apiregistration.v1.APIServiceSpec;
 /**
  * The place of a version in discovery; higher numbers come first, and clients prefer what comes first.
  *
- * @param group of its group among the others, unless another version asks for more (groupPriorityMinimum)
- * @param version within its group (versionPriority)
+ * @param group the group's priority, unless another of its versions has a higher one (groupPriorityMinimum)
+ * @param version the priority within the group (versionPriority)
  */
 public record Priority(int group, int version) {
   private static final Priority CUSTOM = new Priority(1_000, 100);
@@ -21,7 +21,7 @@ public record Priority(int group, int version) {
     return new Priority(spec.groupPriorityMinimum(), spec.versionPriority());
   }
 
-  /** Of a version that this server has itself. Built-in ones keep the order of the registry. */
+  /** Returns the priority of a locally served version. Built-in versions keep the order of the registry. */
   public static Priority of(GroupVersion version, Registry registry) {
     if (registry.of(version).stream().allMatch(Resource::isCustom)) {
       return CUSTOM;

@@ -28,7 +28,7 @@ final class Ranking {
     versions.put(version, priority.version());
   }
 
-  /** Also makes the first version of each group its preferred one. */
+  /** Sorts the list, and makes the first version of each group its preferred one. */
   void sort(APIGroupList list) {
     list.groups().sort(Comparator.comparing(APIGroup::name, groupOrder()));
     for (var group : list.groups()) {

@@ -7,7 +7,7 @@ import java.util.List;
 /**
  * A subresource in discovery.
  *
- * @param version of {@code kind}; the parent's own unless the object is of another kind
+ * @param version the group version of {@code kind}; the parent's own unless the object is of another kind
  */
 record Subresource(String name, GroupVersion version, String kind, List<String> verbs) {
   private static final List<String> READ_WRITE = List.of("get", "patch", "update");

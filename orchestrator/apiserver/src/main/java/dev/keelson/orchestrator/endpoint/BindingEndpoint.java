@@ -20,7 +20,7 @@ import dev.keelson.orchestrator.verb.Upsert;
 import dev.keelson.orchestrator.verb.Write;
 import java.time.InstantSource;
 
-/** POST to the binding of a pod, or to the collection of bindings, where the binding names the pod. */
+/** Binds a pod to a node: handles POST to {@code pods/binding} and to the resource {@code bindings}. */
 final class BindingEndpoint implements Endpoint {
   private final BodyReader bodies;
   private final Target target;
@@ -28,7 +28,9 @@ final class BindingEndpoint implements Endpoint {
   private final SubresourceAdmission admission;
   private final InstantSource clock;
 
-  /** @param update without admission, which has already checked the binding */
+  /**
+   * @param update skips admission, which has already checked the binding
+   */
   BindingEndpoint(
       BodyReader bodies, StructShape shape, Update update, SubresourceAdmission admission, InstantSource clock) {
     this.bodies = bodies;
@@ -43,7 +45,9 @@ final class BindingEndpoint implements Endpoint {
     answer(call, pods, pods);
   }
 
-  /** @param served what the request names, and admission sees: pods or bindings */
+  /**
+   * @param served the requested resource, which admission sees: pods or bindings
+   */
   void answer(ApiCall call, Served served, Served pods) {
     var options = Writer.options(call, "CreateOptions");
     var binding = Binding.of(bodies.read(call, target, options.validation()));

@@ -18,9 +18,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 
-/** Reads other objects for admission plugins, from the watch caches. */
+/** Reads other objects for admission plugins, from the watch caches and the store. Thread-safe. */
 public final class CatalogLookup implements Lookup {
-  /** Writers of one status; kube-apiserver's quota gives up sooner, and its clients see it. */
+  /** The attempts after conflicts on one status. kube-apiserver's quota gives up sooner, which fails requests. */
   private static final int TRIES_MAX = 20;
 
   private final ResourceCatalog catalog;
@@ -44,18 +44,18 @@ public final class CatalogLookup implements Lookup {
     return entries(served(group, plural), namespace).stream().map(Entry::shared).toList();
   }
 
-  /** Empty if it is not stored. */
+  /** Returns the stored version of a resource; empty if there is none. */
   public Optional<Resource> resource(String group, String plural) {
     return catalog.stored(group, plural).map(Served::stored);
   }
 
-  /** The stored resources whose objects are in memory already. */
+  /** Returns the stored resources whose caches are filled. */
   public List<Resource> filled() {
     return catalog.registry().stored().stream().flatMap(each -> catalog.stored(each.group(), each.plural()).stream())
         .filter(served -> served.cache().isFilled()).map(Served::stored).toList();
   }
 
-  /** As {@link #find}, but not parsed. */
+  /** Like {@link #find}, but without parsing the object. */
   public Optional<Entry> entry(String group, String plural, String namespace, String name) {
     var served = served(group, plural);
     return served.cache().get(StoredObjects.key(served.stored(), namespace, name), new ReadPoint.Any());
@@ -73,7 +73,7 @@ public final class CatalogLookup implements Lookup {
     return objects;
   }
 
-  /** As {@link #list}, but not parsed. Empty if the resource is not stored. */
+  /** Like {@link #list}, but without parsing the objects. Empty if the resource is not stored. */
   public Optional<List<Entry>> entries(String group, String plural, String namespace) {
     return catalog.stored(group, plural).map(served -> entries(served, namespace));
   }
@@ -97,7 +97,7 @@ public final class CatalogLookup implements Lookup {
     return catalog.stored(group, plural).filter(served -> !served.stored().namespaced()).isPresent();
   }
 
-  /** All there are, not older than this call. */
+  /** Lists all objects of a type, with every write that was acknowledged before this call. */
   public <T extends ApiObject> List<T> all(ObjectType<T> type) {
     var served = served(type.group(), type.plural());
     var objects = new ArrayList<T>();

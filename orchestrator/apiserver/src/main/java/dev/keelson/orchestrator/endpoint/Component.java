@@ -6,6 +6,6 @@ import java.util.function.Supplier;
 /**
  * A component that {@code kubectl get componentstatuses} lists.
  *
- * @param complaint what is wrong with it now; empty while it is well
+ * @param complaint supplies its current error; empty while it is healthy
  */
 public record Component(String name, Supplier<Optional<String>> complaint) {}

@@ -10,7 +10,7 @@ import dev.keelson.orchestrator.types.core.v1.ComponentStatus;
 import dev.keelson.orchestrator.types.meta.v1.ObjectMeta;
 import java.util.List;
 
-/** GET of component statuses, which are determined on request and never stored. */
+/** Handles GET of component statuses, which are determined on request and never stored. */
 final class ComponentEndpoint implements Endpoint {
   private final Presenter presenter;
   private final List<Component> components;

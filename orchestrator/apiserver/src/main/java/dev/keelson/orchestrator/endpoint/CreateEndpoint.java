@@ -8,7 +8,7 @@ import dev.keelson.orchestrator.endpoint.write.Writer;
 import dev.keelson.orchestrator.verb.Creation;
 import dev.keelson.orchestrator.verb.Kinds;
 
-/** POST to a collection. */
+/** Creates an object: handles POST to a collection. */
 final class CreateEndpoint implements Endpoint {
   private final BodyReader bodies;
   private final Kinds kinds;

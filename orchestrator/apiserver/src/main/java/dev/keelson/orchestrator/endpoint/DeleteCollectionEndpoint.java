@@ -15,7 +15,7 @@ import dev.keelson.orchestrator.verb.Ownership.Owner;
 import dev.keelson.orchestrator.verb.Write;
 import java.util.ArrayList;
 
-/** DELETE of a collection: of each object that the selectors match. */
+/** Handles DELETE of a collection: deletes each object that the selectors match. */
 final class DeleteCollectionEndpoint implements Endpoint {
   private final DeleteEndpoint one;
   private final Deletion deletion;
@@ -31,7 +31,7 @@ final class DeleteCollectionEndpoint implements Endpoint {
   public void answer(ApiCall call, Served served) {
     served.warn(call);
     var options = one.options(call, served);
-    var form = served.acceptance(call).form(); // or a refusal, while nothing is deleted
+    var form = served.acceptance(call).form(); // rejects a bad Accept header before anything is deleted
     var listing = served.cache().list(ListOptions.list(call.query()), Selections.of(call, served));
     var deleted = new ArrayList<ObjectNode>();
     for (var entry : listing.items()) {
@@ -43,7 +43,7 @@ final class DeleteCollectionEndpoint implements Endpoint {
     call.reply(200, presenter.list(call, served, form, Presenter.metadata(listing), deleted));
   }
 
-  /** An object that was deleted by another client meanwhile counts as deleted. */
+  /** Returns false if another client has deleted the object meanwhile, which is not an error. */
   private boolean delete(ApiCall call, Served served, DeleteRequest options, ObjectNode object) {
     var subject = new Subject(
         served.decided(), served.resource(), "", Metadata.namespace(object), Metadata.name(object));

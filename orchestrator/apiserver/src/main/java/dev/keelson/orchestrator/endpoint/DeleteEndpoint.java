@@ -18,7 +18,7 @@ import dev.keelson.orchestrator.verb.Deletion;
 import dev.keelson.orchestrator.verb.WriteOptions.FieldValidation;
 import java.util.Optional;
 
-/** DELETE of one object. */
+/** Handles DELETE of one object. */
 final class DeleteEndpoint implements Endpoint {
   private final BodyReader bodies;
   private final StructShape optionsShape;
@@ -59,7 +59,7 @@ final class DeleteEndpoint implements Endpoint {
     }
   }
 
-  /** For these, Kubernetes returns the deleted object instead of a Status (ReturnDeletedObject). */
+  /** For these resources, Kubernetes returns the deleted object instead of a Status (ReturnDeletedObject). */
   private static boolean isShownWhenGone(Served served) {
     return !served.resource().isCustom() && switch (served.resource().plural()) {
       case "pods", "services", "serviceaccounts", "persistentvolumeclaims", "persistentvolumes", "podtemplates",
@@ -73,7 +73,7 @@ final class DeleteEndpoint implements Endpoint {
     return new Target(served.resource().version().toString(), "DeleteOptions", optionsShape);
   }
 
-  /** An options object of any version does: clients send that of the resource's own group. */
+  /** Reads the DeleteOptions. Any apiVersion is accepted, because clients send that of the resource's own group. */
   DeleteRequest options(ApiCall call, Served served) {
     Optional<JsonNode> body = call.http().body().length == 0
         ? Optional.empty()

@@ -51,16 +51,16 @@ public final class EndpointWiring {
   private final Deletion deletion;
   private final SubresourceAdmission subresources;
 
-  /** For what follows from a subresource's own object, which admission has seen. */
+  /** Skips admission, which has already seen the subresource's own object; so does {@code settledDeletion}. */
   private final Update settledUpdate;
 
   private final Deletion settledDeletion;
 
-  /** What endpoints know about objects. */
+  /** The components that decode, validate and admit objects. */
   public record Knowledge(
       Schema schema, Kinds kinds, Ownership ownership, Admission admission, Claims claims, Lookup lookup) {}
 
-  /** What endpoints know about users, and how they speak to nodes. */
+  /** The components that issue tokens, authorize users and connect to nodes. */
   public record Credentials(TokenIssuer issuer, Reviews reviews, Access access, Relay relay, NodeDestinations nodes) {}
 
   public EndpointWiring(
@@ -84,12 +84,10 @@ public final class EndpointWiring {
     this.settledDeletion = new Deletion(Admission.NONE, claims, clock);
   }
 
-  /** For the server's own writes. */
   public Creation creation() {
     return creation;
   }
 
-  /** For the server's own writes. */
   public Update update() {
     return update;
   }
@@ -98,26 +96,25 @@ public final class EndpointWiring {
     return ownership;
   }
 
-  /** For the server's own writes. */
   public Deletion deletion() {
     return deletion;
   }
 
-  /** What the agent of a node says of its use. */
+  /** Fetches a node's resource usage ({@code /stats/summary}) from its agent. */
   public byte[] summary(String node) throws IOException {
     return credentials.relay().read(
         credentials.nodes().of(node, "/stats/summary"), User.ANONYMOUS, SUMMARY_MAX);
   }
 
-  /** The usage of a node in the last hour, from its agent. */
+  /** Fetches a node's usage in the last hour from its agent. */
   public byte[] usageHistory(String node) throws IOException {
     return credentials.relay().read(credentials.nodes().of(node, "/stats/history"), User.ANONYMOUS, SUMMARY_MAX);
   }
 
   /**
-   * All endpoints.
+   * Creates all endpoints.
    *
-   * @param components for componentstatuses
+   * @param components the components that {@code componentstatuses} lists
    */
   public Endpoints endpoints(Endpoints.Catalog catalog, List<Component> components) {
     var endpoints = new HashMap<String, Map<String, Endpoint>>();

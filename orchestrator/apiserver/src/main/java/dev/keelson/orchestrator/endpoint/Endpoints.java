@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Finds the endpoint for a request. */
+/** Routes a request to the endpoint for its resource, subresource and verb. Immutable. */
 public final class Endpoints {
   private static final String MAIN = "";
   private static final Set<String> ONE_BY_ONE = Set.of("update", "patch");
@@ -21,26 +21,24 @@ public final class Endpoints {
   private final Map<String, Endpoint> unstored;
   private final Endpoint questions;
 
-  /** Where a served resource is found. */
+  /** Looks up the served resources. */
   public interface Catalog {
     Optional<Served> find(ApiCall call);
 
     /** Whether any resource of the request's group and version is served. */
     boolean knowsVersion(ApiCall call);
 
-    /** The row in whose version a built-in resource is stored. */
+    /** Returns a resource in the version in which it is stored. */
     Optional<Served> stored(String group, String plural);
 
-    /** Waits briefly until this server creates no more objects of a definition whose deletion has begun. */
+    /** Waits briefly until this server creates no more objects of a CRD whose deletion has begun. */
     void awaitEnding(String group, String plural);
   }
 
   /**
-   * Knows all endpoints.
-   *
-   * @param bySubresource endpoints by verb; the resource's own under ""
-   * @param unstored for resources without stored objects, by their plural
-   * @param questions for all others of these: creating them asks something
+   * @param bySubresource the endpoints by subresource and verb; "" stands for the resource itself
+   * @param unstored the endpoints of resources without stored objects, by plural
+   * @param questions the endpoint for all other unstored resources, which are reviews such as TokenReview
    */
   Endpoints(Catalog catalog, Map<String, Map<String, Endpoint>> bySubresource, Map<String, Endpoint> unstored,
       Endpoint questions) {
@@ -50,11 +48,7 @@ public final class Endpoints {
     this.bySubresource = bySubresource;
   }
 
-  /**
-   * Answers, if the group and version are served.
-   *
-   * @return whether they are
-   */
+  /** Handles the request and returns true if its group and version are served. */
   public boolean answer(ApiCall call) {
     if (!catalog.knowsVersion(call)) {
       return false;
@@ -79,8 +73,8 @@ public final class Endpoints {
   }
 
   /**
-   * Whether the path is one of the resource's. What belongs to the whole cluster is not found below a namespace:
-   * authorization has only asked for rights there. A namespace itself counts as being in it.
+   * Whether the path fits the resource's scope. A cluster-scoped object must not be found under a namespace, because
+   * authorization has only checked permissions in that namespace. A Namespace counts as inside itself.
    */
   static boolean isInScope(Resource resource, Target target) {
     if (resource.namespaced()) {

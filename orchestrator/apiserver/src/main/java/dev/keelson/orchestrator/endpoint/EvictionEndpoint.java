@@ -26,11 +26,11 @@ import dev.keelson.orchestrator.view.View;
 import java.time.InstantSource;
 import java.util.List;
 
-/** POST to a pod's eviction: a deletion that disruption budgets may reject. */
+/** Handles POST to a pod's eviction: a deletion that disruption budgets may reject. */
 final class EvictionEndpoint implements Endpoint {
   private static final String GROUP = "policy";
   private static final String BUDGETS = "poddisruptionbudgets";
-  /** A pod changes a few times while it starts; as often as kube-apiserver. */
+  /** The attempts after conflicts, as in kube-apiserver. A pod changes several times while it starts. */
   private static final int TRIES_MAX = 20;
 
   private final BodyReader bodies;
@@ -40,7 +40,9 @@ final class EvictionEndpoint implements Endpoint {
   private final Lookup lookup;
   private final InstantSource clock;
 
-  /** @param deletion without admission, which has already checked the eviction */
+  /**
+   * @param deletion skips admission, which has already checked the eviction
+   */
   EvictionEndpoint(BodyReader bodies, StructShape shape, Deletion deletion, SubresourceAdmission admission,
       Lookup lookup, InstantSource clock) {
     this.bodies = bodies;
@@ -85,7 +87,7 @@ final class EvictionEndpoint implements Endpoint {
     }
   }
 
-  /** A pod that may go because it does no work must not have begun with it meanwhile. */
+  /** Deletes the pod. If its state exempts it from budgets, the deletion requires that it has not changed since. */
   private void evict(Write write, Served served, DeleteRequest options, boolean dry) {
     for (int tried = 1; ; tried++) {
       var pod = Pod.of(served.find(write.subject().namespace(), write.subject().name()));
@@ -104,7 +106,7 @@ final class EvictionEndpoint implements Endpoint {
     }
   }
 
-  /** Whether no budget was charged because of the state that the pod is in. */
+  /** Returns true if the pod's state exempts it from disruption budgets; otherwise charges its budget, if any. */
   private boolean goesAsItIs(Pod pod, boolean dry) {
     if (PodEviction.isFree(pod)) {
       return true;

@@ -5,7 +5,7 @@ import dev.keelson.orchestrator.endpoint.output.Presenter;
 import dev.keelson.orchestrator.endpoint.served.Served;
 import dev.keelson.orchestrator.registry.StoredObjects;
 
-/** GET of one object. */
+/** Handles GET of one object. */
 final class GetEndpoint implements Endpoint {
   private final Presenter presenter;
 

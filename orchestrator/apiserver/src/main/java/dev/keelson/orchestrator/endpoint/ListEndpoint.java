@@ -5,7 +5,7 @@ import dev.keelson.orchestrator.endpoint.output.Presenter;
 import dev.keelson.orchestrator.endpoint.served.Selections;
 import dev.keelson.orchestrator.endpoint.served.Served;
 
-/** GET of a collection. */
+/** Handles GET of a collection. */
 final class ListEndpoint implements Endpoint {
   private final Presenter presenter;
 

@@ -12,11 +12,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
-/** metav1.ListOptions, and their validation (apimachinery's ValidateListOptions). */
+/** Parses and validates metav1.ListOptions (apimachinery's ValidateListOptions). */
 final class ListOptions {
   private static final String MATCH = "resourceVersionMatch";
 
-  /** Watches without a time of their own end between these, so that not all come back at once. */
+  /** A watch without a timeout gets a random one between this and twice this, so that reconnects are spread out. */
   private static final int TIMEOUT_SECONDS_MIN = 1_800;
 
   private ListOptions() {}
@@ -72,7 +72,7 @@ final class ListOptions {
     return exactly ? new ReadPoint.Exactly(revision) : new ReadPoint.NotBefore(revision);
   }
 
-  /** Of a single object: {@code resourceVersion} is a lower bound. */
+  /** Returns the read point for a single object, where {@code resourceVersion} is a lower bound. */
   static ReadPoint get(Query query) {
     return point(query.text("resourceVersion"), "NotOlderThan", 0);
   }

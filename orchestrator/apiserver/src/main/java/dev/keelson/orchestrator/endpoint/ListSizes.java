@@ -9,7 +9,7 @@ import dev.keelson.orchestrator.status.Refusal;
 
 /** Estimates how much a request for a collection will read. Never waits, and starts no cache. */
 public record ListSizes(ResourceCatalog catalog) {
-  /** 0 for other requests. */
+  /** Returns the estimate for a list, or a watch with initial events; 0 for other requests. */
   public long bytes(ApiCall call) {
     var verb = call.info().verb();
     if (call.info().target().isEmpty() || !(verb.equals("list") || (verb.equals("watch") && hasInitialEvents(call)))) {

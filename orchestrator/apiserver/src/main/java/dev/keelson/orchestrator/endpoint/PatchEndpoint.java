@@ -15,7 +15,7 @@ import dev.keelson.orchestrator.verb.Upsert;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** PATCH of an object or one of its subresources, with each of the four patch types. */
+/** Handles PATCH of an object or one of its subresources, with each of the four patch types. */
 final class PatchEndpoint implements Endpoint {
   static final String APPLY = "application/apply-patch+yaml";
   private static final List<String> ACCEPTED =

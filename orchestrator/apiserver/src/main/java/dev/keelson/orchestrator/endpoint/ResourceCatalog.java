@@ -26,8 +26,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
- * The currently served resources with their objects; the versions of a resource share them. One thread adds and removes
- * custom resources; any thread may read.
+ * The currently served resources, each with its storage and cache, which its versions share. Any thread may read it;
+ * only the thread that watches CRDs calls {@link #serve}, which replaces the snapshot.
  */
 public final class ResourceCatalog implements Endpoints.Catalog, Forms, AutoCloseable {
   private static final Duration ENDING_WAIT_MAX = Duration.ofSeconds(2);
@@ -56,11 +56,11 @@ public final class ResourceCatalog implements Endpoints.Catalog, Forms, AutoClos
   }
 
   /**
-   * Replaces the custom resources. Watches of a resource end when its definition has changed, so that no client
-   * continues with an old schema.
+   * Replaces the custom resources. Watches of a resource end when its CRD has changed, so that no client continues with
+   * an old schema.
    *
-   * @param custom as for {@link Registry#withCustom}
-   * @param converter between their versions
+   * @param custom the custom resources, as for {@link Registry#withCustom}
+   * @param converter converts between their versions
    */
   public void serve(List<Resource> custom, Converter converter) {
     var before = shelf.get();

@@ -25,10 +25,10 @@ import java.util.Optional;
 /**
  * Creates the storage and the cache for each resource of a registry.
  *
- * @param converter of custom resources; empty while there are none
+ * @param converter converts custom resources; empty while there are none
  */
 record ResourceStores(ObjectStore store, ChangeLog log, InstantSource clock, Optional<Converter> converter) {
-  /** Rows that were there before keep what they have. */
+  /** Builds the snapshot for a registry. Unchanged resources keep their storage and cache. */
   Shelf of(Registry registry, Map<Resource, Served> before) {
     var served = new HashMap<Resource, Served>();
     registry.stored().forEach(stored -> served.put(stored, kept(before, stored, stored)
@@ -45,7 +45,7 @@ record ResourceStores(ObjectStore store, ChangeLog log, InstantSource clock, Opt
     return new Shelf(registry, served);
   }
 
-  /** Another version of what is stored. */
+  /** Serves another version of a stored resource from the same storage and cache. */
   private Served other(Resource resource, Served owner) {
     return served(resource, owner.stored(),
         owner.objects() instanceof VersionedObjects custom ? custom.stored() : owner.objects(), owner.cache());
@@ -68,7 +68,7 @@ record ResourceStores(ObjectStore store, ChangeLog log, InstantSource clock, Opt
     return new Served(resource, stored, versions, new VersionedObjects(custom, versions), cache);
   }
 
-  /** The cache has custom resources with their defaults, and so not as they are stored. */
+  /** Custom resources bypass the cache here, because it holds them with defaults, not as they are stored. */
   private ObjectRegistry objects(Resource stored, WatchCache cache) {
     var objects = new StoredObjects(store, stored, log);
     return stored.isCustom()

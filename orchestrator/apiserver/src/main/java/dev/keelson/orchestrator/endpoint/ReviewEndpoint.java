@@ -12,7 +12,7 @@ import dev.keelson.orchestrator.types.meta.v1.ObjectMeta;
 import dev.keelson.orchestrator.verb.OwnerReferences;
 import java.time.InstantSource;
 
-/** POST of a review, which is answered and not stored. */
+/** Handles POST of a review, such as a TokenReview, which is evaluated but not stored. */
 final class ReviewEndpoint implements Endpoint {
   private final BodyReader bodies;
   private final Reviews reviews;

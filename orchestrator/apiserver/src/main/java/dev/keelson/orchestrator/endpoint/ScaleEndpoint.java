@@ -36,7 +36,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 
-/** The subresource scale: GET, PUT and PATCH of a Scale, which is a view of the object. */
+/** Handles the subresource scale: GET, PUT and PATCH of a Scale, which is a view of the object. */
 final class ScaleEndpoint {
   /** Stands for the replicas of a custom resource that has none, so that a patch cannot set them to 0 by omission. */
   private static final int UNSET = Integer.MIN_VALUE;
@@ -48,7 +48,9 @@ final class ScaleEndpoint {
   private final SubresourceAdmission admission;
   private final InstantSource clock;
 
-  /** @param update without admission, which has already checked the scale */
+  /**
+   * @param update skips admission, which has already checked the scale
+   */
   ScaleEndpoint(Codec codec, StructShape shape, Update update, SubresourceAdmission admission, InstantSource clock) {
     this.bodies = new CodecBodies(codec);
     this.codec = codec;
@@ -109,7 +111,9 @@ final class ScaleEndpoint {
     return scale;
   }
 
-  /** @param scaling makes the new scale from the old one; both have their field managers */
+  /**
+   * @param scaling computes the new scale from the old one; both have their field managers
+   */
   private void change(
       ApiCall call, Served served, WriteOptions options, boolean patched, UnaryOperator<ObjectNode> scaling) {
     var write = Writer.write(call, served, options);
@@ -162,7 +166,7 @@ final class ScaleEndpoint {
         .orElseGet(() -> Scaling.applied(object, scale)).tree();
   }
 
-  /** The path of the replicas, if a custom resource has no value there. */
+  /** Returns the path of the replicas, if a custom resource has no value there. */
   private static Optional<String> missingReplicas(Served served, ObjectNode object) {
     return paths(served).filter(paths -> !paths.hasDesired(object)).map(ScalePaths::desiredPath);
   }

@@ -30,20 +30,20 @@ final class SubresourceAdmission {
   }
 
   /**
-   * A POST of an object; plugins may change it.
+   * Admits the POST of a subresource's object, which plugins may change.
    *
-   * @param name of what it is for
+   * @param name the name of the main object
    */
   void create(ApiCall call, Served served, String name, ObjectNode object, WriteOptions options) {
     ask(call, served, name, Operation.CREATE, Optional.of(object), Optional.empty(), options);
   }
 
-  /** A change of an object; plugins may change the new one. */
+  /** Admits the update of a subresource's object; plugins may change the new one. */
   void update(ApiCall call, Served served, ObjectNode object, ObjectNode old, WriteOptions options) {
     ask(call, served, call.target().name(), Operation.UPDATE, Optional.of(object), Optional.of(old), options);
   }
 
-  /** The endpoint, once admission has let the call through. */
+  /** Wraps an endpoint so that CONNECT admission runs first. */
   Endpoint connecting(Endpoint endpoint) {
     return (call, served) -> {
       ask(call, served, call.target().name(), Operation.CONNECT, Optional.of(options(call)), Optional.empty(),
@@ -62,7 +62,7 @@ final class SubresourceAdmission {
     admission.check(review);
   }
 
-  /** The query as an object: PodExecOptions, ServiceProxyOptions and the like. */
+  /** Converts the query to an object: PodExecOptions, ServiceProxyOptions and the like. */
   private static ObjectNode options(ApiCall call) {
     var target = call.target();
     var of = target.resource().substring(0, 1).toUpperCase(Locale.ROOT)
@@ -86,7 +86,7 @@ final class SubresourceAdmission {
     return options.put("apiVersion", "v1");
   }
 
-  /** Ports are numbers; there is no other kind of list. */
+  /** Copies a repeated query parameter into a list: ports as numbers, anything else as strings. */
   private static void words(ObjectNode options, String name, ApiCall call) {
     var words = call.http().query().getOrDefault(name, List.of());
     if (!words.isEmpty()) {

@@ -29,13 +29,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** POST to a service account's token (TokenRequest). */
+/** Issues a service account token: handles POST of a TokenRequest to {@code serviceaccounts/token}. */
 final class TokenEndpoint implements Endpoint {
   private static final String GROUP = "authentication.k8s.io";
   private static final long LIFETIME_SECONDS = 3_600;
   private static final long LIFETIME_SECONDS_MAX = 1L << 32;
 
-  /** What a token can be bound to: its plural. */
+  /** The kinds that a token can be bound to, with their plurals. */
   private static final Map<String, String> BINDABLE =
       Map.of("Pod", "pods", "Secret", "secrets", "Node", "nodes");
 

@@ -15,7 +15,7 @@ import dev.keelson.orchestrator.verb.Kinds;
 import dev.keelson.orchestrator.verb.Update;
 import dev.keelson.orchestrator.verb.Upsert;
 
-/** PUT of one object, or of its status. */
+/** Handles PUT of one object, or of its status. */
 final class UpdateEndpoint implements Endpoint {
   private final BodyReader bodies;
   private final Kinds kinds;

@@ -27,7 +27,7 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
 
-/** GET of the changes of a collection, as they happen. */
+/** Handles a watch: streams the changes of a collection on the request's thread until the watch ends. */
 final class WatchEndpoint implements Endpoint {
   private final Presenter presenter;
   private final RandomGenerator random;
@@ -74,14 +74,14 @@ final class WatchEndpoint implements Endpoint {
     }
   }
 
-  /** Initial events need no seats here, because nothing is encoded. */
+  /** Initial events need no flow control seats here, because nothing is encoded. */
   private static void share(ApiCall call, SharedChanges changes) throws InterruptedException {
     call.begin(changes);
     WatchStart.complete();
     changes.awaitClosed();
   }
 
-  /** Watchers of both encodings share encoded events with their own kind. */
+  /** JSON and protobuf watchers each share joined events among themselves. */
   private EventStream open(ApiCall call, EventForm form, Runnable disconnected) {
     return EventStream.open(call, form, form instanceof EventForm.Lines ? lines : frames, disconnected);
   }
@@ -106,7 +106,7 @@ final class WatchEndpoint implements Endpoint {
     }
   }
 
-  /** Gives up the seats of the request once no initial event is left. */
+  /** Whether initial events remain. Once none do, releases the request's flow control seats. */
   private static boolean isStarting(Watch watch) {
     if (!watch.hasInitialEvents()) {
       WatchStart.complete();

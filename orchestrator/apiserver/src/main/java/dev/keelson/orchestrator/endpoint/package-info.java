@@ -1,7 +1,8 @@
 /**
  * The HTTP endpoints of resources: one class per verb.
  *
- * <p>Enter at {@link dev.keelson.orchestrator.endpoint.Endpoints}. No state; objects are in the store and in its cache.
+ * <p>Start at {@link dev.keelson.orchestrator.endpoint.Endpoints}. Each request runs on its own virtual thread. Objects
+ * are in the store and its cache, which the endpoints reach through {@code ResourceCatalog}.
  *
  * <p>Must not know: permissions, how connections work.
  */

@@ -5,11 +5,11 @@ import org.jspecify.annotations.Nullable;
 
 /** Consecutive entries, which snapshots share until one of them changes. Immutable, except for a cache. */
 final class Chunk {
-  /** For reading only. */
+  /** Callers must not modify the array. */
   final Entry[] entries;
   private volatile @Nullable Hashes hashes;
 
-  /** Of one field's value in each entry. */
+  /** The hash of one field's value for each entry. */
   private static final class Hashes {
     final String field;
     final int[] values;
@@ -21,14 +21,14 @@ final class Chunk {
     }
   }
 
-  /** Takes the array over. */
+  /** Keeps the array without copying it. */
   Chunk(Entry[] entries) {
     this.entries = entries;
   }
 
   /**
-   * The first position from {@code from} on whose entry may have the value, or the length. It compares hashes in one
-   * array, which is a hundred times as fast as visiting the entries, and costs writes nothing.
+   * Returns the first index from {@code from} on whose entry may have the value, or the length if there is none. It
+   * compares hashes in one array, which is a hundred times as fast as visiting the entries, and costs writes nothing.
    */
   int candidate(IndexedValue wanted, int from) {
     Hashes known = hashes;

@@ -12,7 +12,7 @@ final class Cold {
 
   private Cold() {}
 
-  /** The text compressed, or itself where that would save less than half. */
+  /** Returns the compressed text, or the text itself if compression saves less than half. */
   static byte[] packed(byte[] text) {
     var deflater = new Deflater(Deflater.BEST_SPEED, true);
     try {
@@ -32,7 +32,9 @@ final class Cold {
     }
   }
 
-  /** @param length of the text */
+  /**
+   * @param length the uncompressed length
+   */
   static byte[] unpacked(byte[] packed, int length) {
     var inflater = new Inflater(true);
     try {

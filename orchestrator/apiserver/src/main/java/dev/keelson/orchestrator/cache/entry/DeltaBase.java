@@ -16,7 +16,7 @@ final class DeltaBase {
   static final int BYTES_MIN = 1 << 10;
   static final int BYTES_MAX = 32 << 10;
 
-  /** A text whose delta would take more than this part of it is not similar. */
+  /** A delta may take at most a quarter of its text; otherwise the text does not count as similar. */
   private static final int SHARE = 4;
   private static final int STEP_BYTES = 3 * Character.BYTES;
   private static final int MATCH_BYTES_MIN = Long.BYTES;
@@ -26,7 +26,9 @@ final class DeltaBase {
   /** An offset in the base for each hash of eight bytes. */
   private final char[] offsets = new char[1 << INDEX_BITS];
 
-  /** @param base from {@link #BYTES_MIN} to {@link #BYTES_MAX} long, as all texts here */
+  /**
+   * @param base between {@link #BYTES_MIN} and {@link #BYTES_MAX} long, like all texts passed to this class
+   */
   DeltaBase(byte[] base) {
     this.base = base;
     var words = ByteBuffer.wrap(base);
@@ -35,12 +37,12 @@ final class DeltaBase {
     }
   }
 
-  /** For reading only. */
+  /** Returns the base, which the caller must not modify. */
   byte[] bytes() {
     return base;
   }
 
-  /** Empty if the text is not similar. */
+  /** Returns the delta; empty if the text is not similar. */
   Optional<byte[]> delta(byte[] text) {
     var delta = ByteBuffer.allocate(text.length / SHARE);
     var words = ByteBuffer.wrap(text);
@@ -71,7 +73,9 @@ final class DeltaBase {
     return Optional.of(Arrays.copyOf(delta.array(), delta.position()));
   }
 
-  /** @param length of the text */
+  /**
+   * @param length the length of the original text
+   */
   static byte[] restored(byte[] base, byte[] delta, int length) {
     var text = new byte[length];
     int filled = 0;

@@ -19,13 +19,13 @@ import org.jspecify.annotations.Nullable;
  * which it began.
  */
 public final class Entries implements Iterable<Entry> {
-  /** So many fit in a cache page of references; a chunk that grows past it is cut in two. */
+  /** A chunk with more entries is split in two. */
   private static final int CHUNK_MAX = 256;
 
   /** Adjacent chunks are merged if they have no more entries than this. */
   private static final int CHUNK_JOINED_MAX = 128;
 
-  /** Behind any text. */
+  /** Sorts after every other character. */
   private static final String LAST = Character.toString(Character.MAX_CODE_POINT);
 
   public static final Entries EMPTY = new Entries(new Chunk[0], 0);
@@ -38,7 +38,7 @@ public final class Entries implements Iterable<Entry> {
     this.size = size;
   }
 
-  /** From entries that are in key order, each key once. */
+  /** Builds a collection from entries that are sorted by key, without duplicates. */
   public static Entries of(List<Entry> sorted) {
     int full = CHUNK_MAX * 3 / 4; // space to grow
     var chunks = new ArrayList<Chunk>();
@@ -58,7 +58,7 @@ public final class Entries implements Iterable<Entry> {
     return at < 0 ? Optional.empty() : Optional.of(chunks[chunk].entries[at]);
   }
 
-  /** With {@code entry} in the place of whatever had its key. */
+  /** Returns a copy in which the entry is added, or replaces the one with its key. */
   public Entries with(Entry entry) {
     int chunk = Math.max(0, chunkOf(entry.key()));
     if (chunks.length == 0) {
@@ -97,17 +97,17 @@ public final class Entries implements Iterable<Entry> {
     return new Walk(new Place(0, 0), "", null);
   }
 
-  /** Those whose keys begin with {@code prefix}, from {@code key} on. */
+  /** Returns the entries whose keys begin with {@code prefix}, starting at {@code key}. */
   public Iterable<Entry> from(String key, String prefix) {
     return () -> new Walk(place(key), prefix, null);
   }
 
-  /** The same without nearly all that lack the value. */
+  /** Like {@link #from(String, String)}, but skips entries that lack the value, except for hash collisions. */
   public Iterable<Entry> from(String key, String prefix, IndexedValue wanted) {
     return () -> new Walk(place(key), prefix, wanted);
   }
 
-  /** How many keys begin with {@code prefix} and come at or after {@code key}. Does not look at each. */
+  /** Counts the keys from {@code key} on that begin with {@code prefix}, without visiting them. */
   public long count(String key, String prefix) {
     return place(prefix + LAST).rank(chunks) - place(key).rank(chunks);
   }
@@ -122,7 +122,7 @@ public final class Entries implements Iterable<Entry> {
     }
   }
 
-  /** The first entry at or after {@code key}. */
+  /** Returns the position of the first entry at or after {@code key}. */
   private Place place(String key) {
     int chunk = Math.max(0, chunkOf(key));
     if (chunks.length == 0) {
@@ -132,7 +132,7 @@ public final class Entries implements Iterable<Entry> {
     return new Place(chunk, at < 0 ? -at - 1 : at);
   }
 
-  /** The last chunk that does not begin behind {@code key}; -1 when all do. */
+  /** Returns the last chunk whose first key is at most {@code key}; -1 if there is none. */
   private int chunkOf(String key) {
     Comparator<String> order = Keys.orderAround(key);
     int low = 0;
@@ -148,7 +148,7 @@ public final class Entries implements Iterable<Entry> {
     return high;
   }
 
-  /** As {@link Arrays#binarySearch}. */
+  /** Returns the same as {@link Arrays#binarySearch}. */
   private static int search(Entry[] chunk, String key) {
     Comparator<String> around = Keys.orderAround(key);
     int low = 0;

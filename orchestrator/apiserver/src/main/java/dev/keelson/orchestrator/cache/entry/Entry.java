@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One version of one object: its JSON including {@code metadata.resourceVersion}, and the values that selectors need.
- * It shares a tree among its readers in this process, but does not keep that alive.
+ * Readers in this process share its parsed tree, which it holds weakly. Thread-safe: only its caches and its
+ * compression change.
  */
 public final class Entry {
   private static final ObjectMapper JSON = new ObjectMapper();
@@ -37,7 +38,7 @@ public final class Entry {
   private volatile @Nullable WeakReference<ObjectNode> shared;
   private volatile @Nullable SoftReference<byte[]> message;
 
-  /** Stays known when the message itself is forgotten; 0 until then. */
+  /** The length of {@code message}, which outlives the soft reference; 0 before the first encoding. */
   private volatile int messageLength;
 
   /** @param revisionAt where in {@code bytes} the revision's digits begin */
@@ -65,12 +66,11 @@ public final class Entry {
     this.shared = whole.shared;
   }
 
-  /** The store's key. */
   public String key() {
     return key;
   }
 
-  /** The key's last part, which is the object's name. */
+  /** Returns the key's last part, which is the object's name. */
   public String name() {
     return key.substring(key.lastIndexOf('/') + 1);
   }
@@ -79,7 +79,7 @@ public final class Entry {
     return revision;
   }
 
-  /** The object's JSON. For reading only. */
+  /** Returns the object's JSON, which the caller must not modify. */
   public byte[] bytes() {
     byte[] held = text;
     if (base != null) {
@@ -88,12 +88,12 @@ public final class Entry {
     return held.length == length ? held : Cold.unpacked(held, length);
   }
 
-  /** How many bytes its JSON has. */
+  /** Returns the length of the JSON in bytes. */
   public int length() {
     return length;
   }
 
-  /** From now on a large object takes less memory, and more time to read: it has not changed for a while. */
+  /** Compresses a large object that has not changed for a while, which makes reading it slower. */
   public void cool() {
     if (length >= Cold.BYTES_MIN && text.length == length) {
       text = Cold.packed(text);
@@ -101,8 +101,8 @@ public final class Entry {
   }
 
   /**
-   * The object in another format than JSON; must not be changed. Many clients read the same objects within minutes, so
-   * it is cached until memory is short.
+   * Returns the object in another format, such as protobuf; the caller must not modify it. Many clients read the same
+   * objects within minutes, so it is cached until memory is short.
    *
    * @param encoder converts the JSON; must always return the same result
    */
@@ -117,7 +117,9 @@ public final class Entry {
     return known;
   }
 
-  /** How many bytes {@link #message} has. Asked again, this does not touch them, which are spread over the memory. */
+  /**
+   * Returns the length of {@link #message}. It is cached separately, so that sizing a list does not touch each message.
+   */
   public int messageLength(UnaryOperator<byte[]> encoder) {
     int known = messageLength;
     return known > 0 ? known : message(encoder).length;
@@ -127,24 +129,27 @@ public final class Entry {
     return labels;
   }
 
-  /** The result of the kind's {@link FieldReader}: without name and namespace, which are in the key. */
+  /**
+   * Returns the selectable fields from the kind's {@link FieldReader}, without name and namespace, which are in the
+   * key.
+   */
   public Map<String, String> fields() {
     return fields;
   }
 
-  /** The same entry with the fields that {@code reader} finds in it. */
+  /** Returns a copy with the fields that {@code reader} finds in it. */
   Entry withFields(FieldReader reader) {
     var entry = new Entry(key, revision, bytes(), revisionAt, labels, Map.copyOf(reader.fields(shared())));
     entry.shared = shared;
     return entry;
   }
 
-  /** The same entry as a delta; empty if it is not similar to {@code other}. */
+  /** Returns a copy that is stored as a delta; empty if it is not similar to {@code other}. */
   Optional<Entry> against(DeltaBase other) {
     return other.delta(bytes()).map(delta -> new Entry(this, other.bytes(), delta));
   }
 
-  /** The object as a frozen tree without its managedFields. It is parsed only if no other reader still has it. */
+  /** Returns a frozen tree without managedFields. It is parsed only if no other reader still holds it. */
   public ObjectNode shared() {
     WeakReference<ObjectNode> kept = shared;
     ObjectNode known = kept == null ? null : kept.get();
@@ -155,17 +160,17 @@ public final class Entry {
     return known;
   }
 
-  /** The tree of {@link #shared}, if it has been parsed and is still there. */
+  /** Returns the tree of {@link #shared} if it is still in memory. */
   public Optional<ObjectNode> parsed() {
     return Optional.ofNullable(shared).map(WeakReference::get);
   }
 
-  /** The complete object as a frozen tree, parsed now. */
+  /** Parses the complete object into a frozen tree. */
   public ObjectNode whole() {
     return FrozenTrees.parse(bytes());
   }
 
-  /** The complete object as a tree of the caller's own. */
+  /** Parses the complete object into a mutable tree. */
   public ObjectNode tree() {
     try {
       return (ObjectNode) JSON.readTree(bytes());
@@ -174,7 +179,7 @@ public final class Entry {
     }
   }
 
-  /** The same object with another revision in its JSON, for a deletion. */
+  /** Returns a copy with another revision in its JSON, for a deletion. */
   public Entry at(long otherRevision) {
     byte[] digits = Long.toString(otherRevision).getBytes(StandardCharsets.US_ASCII);
     byte[] bytes = bytes();

@@ -7,18 +7,18 @@ import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** Creates entries from stored objects, once for each change, without encoding the JSON again. Any thread. */
+/** Creates entries from stored objects, once for each change, without encoding the JSON again. Thread-safe. */
 public final class EntryDecoder {
   private static final int BASES = 64;
   private static final int SAMPLED_ONE_IN = 16;
 
   private final FieldReader fields;
   private final UnaryOperator<byte[]> toJson;
-  /** By the hash of {@code generateName}, which the objects of a template share. */
+  /** The delta bases, indexed by the hash of {@code generateName}, which the objects of a template share. */
   private final AtomicReferenceArray<@Nullable DeltaBase> bases = new AtomicReferenceArray<>(BASES);
 
   /**
-   * For one kind.
+   * Creates a decoder for one kind.
    *
    * @param toJson converts the stored JSON to what is cached
    */
@@ -27,7 +27,7 @@ public final class EntryDecoder {
     this.toJson = toJson;
   }
 
-  /** For JSON. */
+  /** Creates a decoder that caches the stored JSON as it is. */
   public EntryDecoder(FieldReader fields) {
     this(fields, json -> json);
   }
@@ -43,7 +43,7 @@ public final class EntryDecoder {
     }
   }
 
-  /** A delta against an earlier object of the same template. An object that is not similar may be the next base. */
+  /** Stores the entry as a delta against an earlier object of its template, or else may make it the next base. */
   private Entry smallest(Entry entry, String generateName) {
     if (entry.length() < DeltaBase.BYTES_MIN || entry.length() > DeltaBase.BYTES_MAX) {
       return entry;

@@ -6,9 +6,9 @@ import java.util.Map;
 /** Reads the fields that field selectors of a kind can use, besides name and namespace. */
 @FunctionalInterface
 public interface FieldReader {
-  /** For kinds that have nothing else: no tree is made of their objects. */
+  /** The reader for kinds without such fields, whose objects then need not be parsed. */
   FieldReader NONE = _ -> Map.of();
 
-  /** By the names that selectors use: {@code spec.nodeName}. */
+  /** Returns the values by their names in selectors, such as {@code spec.nodeName}. */
   Map<String, String> fields(ObjectNode object);
 }

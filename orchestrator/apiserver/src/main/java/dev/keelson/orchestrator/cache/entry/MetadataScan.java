@@ -41,7 +41,6 @@ final class MetadataScan {
     return scan;
   }
 
-  /** Empty if the object has none. */
   String generateName() {
     return generateName;
   }
@@ -56,7 +55,7 @@ final class MetadataScan {
     return spliced(key, revision, metadataAt, NAME, metadataEmpty ? "\"" : "\",", metadataAt);
   }
 
-  /** With the revision, between {@code before} and {@code after}, in place of the bytes from headEnd to tail. */
+  /** Replaces the bytes from headEnd to tail by {@code before}, the revision and {@code after}. */
   private Entry spliced(String key, long revision, int headEnd, String before, String after, int tail) {
     byte[] middle = ascii(before + revision + after);
     byte[] bytes = Arrays.copyOf(json, headEnd + middle.length + json.length - tail);

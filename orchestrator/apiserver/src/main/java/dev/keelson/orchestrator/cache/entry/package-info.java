@@ -1,7 +1,7 @@
 /**
  * Cached objects: encoded as clients receive them, sorted by key.
  *
- * <p>Enter at {@link dev.keelson.orchestrator.cache.entry.EntryDecoder}. Entries and their collections are immutable,
+ * <p>Start at {@link dev.keelson.orchestrator.cache.entry.EntryDecoder}. Entries and their collections are immutable,
  * so an {@link dev.keelson.orchestrator.cache.entry.Entries} does not change while it is read.
  *
  * <p>Must not know: a kind by name, where objects come from, HTTP.

@@ -3,12 +3,12 @@ package dev.keelson.orchestrator.cache.query;
 /**
  * The parameters of a list.
  *
- * @param at ignored where there is a token
- * @param limit 0 = none; it does not count for {@link ReadPoint.Any}, as with kube-apiserver's cache
- * @param continueToken of the page before; empty for a first page
+ * @param at the revision to read at; ignored if there is a continue token
+ * @param limit 0 for no limit; ignored for {@link ReadPoint.Any}, as with kube-apiserver's cache
+ * @param continueToken the token from the previous page; empty for a first page
  */
 public record ListQuery(ReadPoint at, int limit, String continueToken) {
-  /** Everything. */
+  /** Returns the query for all objects, without paging. */
   public static ListQuery whole(ReadPoint at) {
     return new ListQuery(at, 0, "");
   }

@@ -6,11 +6,11 @@ import java.util.OptionalLong;
 /**
  * The result of a list, or one page of it.
  *
- * @param revision as of when; the same on all pages of a list
- * @param continueToken leads to the next page; empty on the last one
+ * @param revision the revision of the snapshot, the same on all pages of a list
+ * @param continueToken the token for the next page; empty on the last one
  * @param remaining how many objects follow this page, where that is known
- * @param items in key order, found while they are taken, by one thread; the same each time. Where they come from the
- *     store itself, taking them may throw the {@code Refusal} that the store's silence is
+ * @param items the objects in key order, found lazily and the same in each iteration. If they come from the store,
+ *     iterating may throw a {@code Refusal} when the store does not respond
  */
 public record Listing(long revision, String continueToken, OptionalLong remaining, Iterable<Entry> items) {
   public static Listing whole(long revision, Iterable<Entry> items) {

@@ -5,10 +5,10 @@ public sealed interface ReadPoint {
   /** Everything that was acknowledged before the call ({@code resourceVersion} unset). */
   record Latest() implements ReadPoint {}
 
-  /** Whatever is at hand ({@code resourceVersion=0}). */
+  /** The cached state, however old ({@code resourceVersion=0}). */
   record Any() implements ReadPoint {}
 
-  /** Not older than {@code revision}. */
+  /** A state at {@code revision} or later. */
   record NotBefore(long revision) implements ReadPoint {}
 
   /** Exactly as of {@code revision}. */

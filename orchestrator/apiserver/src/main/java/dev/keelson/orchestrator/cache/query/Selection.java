@@ -9,9 +9,9 @@ import java.util.function.Predicate;
 /**
  * The objects that a request selects.
  *
- * @param prefix of their keys: the resource's, or that of one namespace; ends with a slash
- * @param accepts what labels and fields have to be; called for each object, from any thread
- * @param everything whether {@code accepts} takes all: only then is it known how many objects follow a page
+ * @param prefix the key prefix of the resource or of one namespace; ends with a slash
+ * @param accepts the label and field selectors; called for each object, from any thread
+ * @param everything whether {@code accepts} matches all objects; only then is it known how many objects follow a page
  * @param required a value that all accepted objects have
  */
 public record Selection(String prefix, Predicate<Entry> accepts, boolean everything, Optional<IndexedValue> required) {
@@ -23,12 +23,12 @@ public record Selection(String prefix, Predicate<Entry> accepts, boolean everyth
     return new Selection(prefix, accepts, false, Optional.empty());
   }
 
-  /** The same, with a value that must follow from {@code accepts}. */
+  /** Returns a copy with an indexed value, which every object that {@code accepts} matches must have. */
   public Selection requiring(IndexedValue value) {
     return new Selection(prefix, accepts, everything, Optional.of(value));
   }
 
-  /** In key order from {@code key} on: all that are selected, and possibly others. */
+  /** Returns the selected entries, and possibly others, in key order from {@code key} on. */
   public Iterable<Entry> candidates(Entries entries, String key) {
     return required.map(value -> entries.from(key, prefix, value)).orElseGet(() -> entries.from(key, prefix));
   }

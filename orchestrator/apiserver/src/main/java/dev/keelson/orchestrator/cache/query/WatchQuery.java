@@ -5,13 +5,13 @@ import java.time.Duration;
 /**
  * The parameters of a watch.
  *
- * @param timeout after which it ends
+ * @param timeout the time after which the watch ends
  * @param bookmarks whether it gets bookmarks
  */
 public record WatchQuery(Start start, Duration timeout, boolean bookmarks) {
   /** Where a watch begins. */
   public sealed interface Start {
-    /** With what comes after {@code revision}. */
+    /** Starts with the first change after {@code revision}. */
     record After(long revision) implements Start {}
 
     /**

@@ -1,8 +1,8 @@
 /**
- * What readers of the watch cache ask for, and what they get.
+ * The queries and results of the watch cache.
  *
- * <p>Enter at {@link dev.keelson.orchestrator.cache.query.ListQuery} and {@link
- * dev.keelson.orchestrator.cache.query.WatchQuery}. Immutable values.
+ * <p>Start at {@link dev.keelson.orchestrator.cache.query.ListQuery} and
+ * {@link dev.keelson.orchestrator.cache.query.WatchQuery}. All are immutable values.
  *
  * <p>Must not know: how objects get into the cache.
  */

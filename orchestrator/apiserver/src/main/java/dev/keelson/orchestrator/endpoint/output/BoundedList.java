@@ -11,10 +11,10 @@ import java.util.function.Function;
 import java.util.function.ToIntFunction;
 
 /**
- * Builds a list or table in memory without exhausting the heap, which would end the server. It reads the objects in
+ * Builds a list or table in memory without exhausting the heap, which would crash the server. It reads the objects in
  * batches and limits only the response, because a row is small however large its object is.
  *
- * @param present gives the response for one batch
+ * @param present builds the response for one batch
  */
 record BoundedList<T>(long heapBytes, ToIntFunction<T> jsonBytes, Function<List<T>, JsonNode> present) {
   private static final int BATCH_BYTES = 4 << 20;

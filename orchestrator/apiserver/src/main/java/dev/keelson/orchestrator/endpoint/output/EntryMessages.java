@@ -11,7 +11,7 @@ record EntryMessages(String apiVersion, String kind, StructShape shape) {
     this(resource.version().toString(), resource.kind(), resource.shape());
   }
 
-  /** As an item of a list, and as what an envelope has. For reading only. */
+  /** Returns the object as a field of a list or an envelope. The caller must not modify the result. */
   byte[] message(Entry entry) {
     return entry.message(this::encoded);
   }
@@ -24,7 +24,7 @@ record EntryMessages(String apiVersion, String kind, StructShape shape) {
     return Protobuf.field(Protobuf.MESSAGE, json, shape);
   }
 
-  /** By itself. */
+  /** Returns the object as a complete response, in its envelope. */
   byte[] enveloped(Entry entry) {
     return Protobuf.enveloped(apiVersion, kind, message(entry));
   }

@@ -24,15 +24,15 @@ public sealed interface EventForm {
 
   String contentType();
 
-  /** A change of an object, which the client sees as the cache has it. */
+  /** Encodes a change whose object needs no conversion. */
   byte[] whole(Change change);
 
   byte[] event(String type, JsonNode object);
 
-  /** Events that were written in this form, each as a message of its own. */
+  /** Sends encoded events over a WebSocket, one message for each. */
   void send(List<byte[]> events, TextSocket socket) throws IOException;
 
-  /** A line of JSON each. */
+  /** One line of JSON for each event. */
   record Lines() implements EventForm {
     @Override
     public String contentType() {
@@ -57,7 +57,7 @@ public sealed interface EventForm {
     }
   }
 
-  /** Four bytes of length, then a WatchEvent without an envelope, in which is the object with one. */
+  /** Protobuf frames: a 4-byte length, then a WatchEvent without an envelope, whose object does have one. */
   record Frames(EntryMessages messages) implements EventForm, Change.Rendering {
     @Override
     public String contentType() {
@@ -89,7 +89,7 @@ public sealed interface EventForm {
           .put(nameHead).put(name).put(objectHead).put(rawHead).put(object).array();
     }
 
-    /** Messages have lengths of their own. */
+    /** Omits the length prefix, because WebSocket messages carry their own length. */
     @Override
     public void send(List<byte[]> events, TextSocket socket) throws IOException {
       for (byte[] event : events) {

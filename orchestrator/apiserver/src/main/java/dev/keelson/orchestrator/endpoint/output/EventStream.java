@@ -6,9 +6,9 @@ import dev.keelson.serving.http.PacedStream;
 import java.io.IOException;
 import java.util.List;
 
-/** Sends the events of a watch as fast as the client reads them. One thread writes, and blocks. */
+/** Sends the events of a watch as fast as the client reads them. The request's thread writes, and blocks. */
 public interface EventStream {
-  /** Once the client has gone, nothing happens. */
+  /** Sends events; does nothing once the client has disconnected. */
   void write(List<byte[]> lines) throws InterruptedException;
 
   void end();
@@ -29,7 +29,7 @@ public interface EventStream {
     return new Lines(stream, joined);
   }
 
-  /** A body without end. */
+  /** Sends the events in a streamed HTTP response. */
   record Lines(PacedStream stream, JoinedLines joined) implements EventStream {
     @Override
     public void write(List<byte[]> lines) throws InterruptedException {
@@ -42,7 +42,7 @@ public interface EventStream {
     }
   }
 
-  /** A message for each event, as browsers and some clients from the world of Java want it. */
+  /** Sends a WebSocket message for each event, as browsers and some Java clients expect. */
   record Messages(TextSocket socket, EventForm form) implements EventStream {
     @Override
     public void write(List<byte[]> lines) {

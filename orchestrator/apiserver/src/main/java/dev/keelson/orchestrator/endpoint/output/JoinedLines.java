@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Joins several events so that they are sent with one write. Watchers that need the same events in a row share the
- * result: with a thousand watchers, copying would cost more than everything else done for an event. Any thread.
+ * result: with a thousand watchers, copying would cost more than everything else done for an event. Thread-safe.
  */
 public final class JoinedLines {
   private static final class Piece {
@@ -21,13 +21,13 @@ public final class JoinedLines {
 
   private final AtomicReference<@Nullable Piece> last = new AtomicReference<>();
 
-  /** For reading only. */
+  /** Returns the concatenated events, which the caller must not modify. */
   byte[] join(List<byte[]> lines) {
     if (lines.size() == 1) {
       return lines.getFirst();
     }
     Piece known = last.get();
-    if (known == null || !known.lines.equals(lines)) { // arrays are equal when they are the same
+    if (known == null || !known.lines.equals(lines)) { // compares the arrays by identity
       known = new Piece(lines);
       last.set(known); // a race joins twice, nothing else
     }

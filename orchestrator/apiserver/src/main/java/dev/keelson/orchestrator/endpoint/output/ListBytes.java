@@ -12,7 +12,7 @@ import java.util.Arrays;
 final class ListBytes {
   private final byte[] head;
 
-  /** What objects begin with, and items of lists do not: kind and apiVersion. */
+  /** The kind and apiVersion with which each object begins, and which list items omit. */
   private final byte[] repeated;
 
   ListBytes(Resource resource, ObjectNode metadata) {

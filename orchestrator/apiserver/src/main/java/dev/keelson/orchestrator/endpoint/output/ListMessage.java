@@ -24,7 +24,7 @@ final class ListMessage {
   private final Iterable<Entry> items;
   private final long length;
 
-  /** Passes over the objects for the first time; throws the refusal of a store that does not give them. */
+  /** Computes the length in a first pass over the objects. Throws a Refusal if the store fails. */
   ListMessage(Resource resource, ObjectNode metadata, Iterable<Entry> items) {
     this.resource = resource;
     this.messages = new EntryMessages(resource);

@@ -43,12 +43,12 @@ public final class Presenter {
     this.clock = clock;
   }
 
-  /** Answers with one object, in the stored version. */
+  /** Responds with one object, which is given in its stored version. */
   public void one(ApiCall call, Served served, int status, ObjectNode stored) {
     call.reply(status, form(call, served, served.acceptance(call).form(), stored));
   }
 
-  /** Answers with one object as the cache has it: as it is, if that is what the client wants. */
+  /** Responds with a cached object, without parsing it if the client's format allows that. */
   public void entry(ApiCall call, Served served, Entry entry) {
     var acceptance = served.acceptance(call);
     if (!isPlain(acceptance, served) || AuditContext.current().records(AuditLevel.REQUEST_RESPONSE)) {
@@ -60,7 +60,7 @@ public final class Presenter {
     }
   }
 
-  /** An object of the stored version as the client sees it. */
+  /** Converts an object from its stored version to the version and form that the client requests. */
   public JsonNode form(ApiCall call, Served served, Form form, ObjectNode stored) {
     var object = served.fromStored(stored);
     return switch (form) {
@@ -105,7 +105,7 @@ public final class Presenter {
         list(call, served, Form.WHOLE, metadata(listing), entries.stream().map(Entry::tree).toList()));
   }
 
-  /** A list of objects in the client's version. */
+  /** Builds a list or table from objects that are already in the client's version. */
   public JsonNode list(ApiCall call, Served served, Form form, ObjectNode metadata, List<ObjectNode> objects) {
     if (form == Form.TABLE) {
       return table(call, served, objects, metadata);
@@ -122,7 +122,7 @@ public final class Presenter {
     return list;
   }
 
-  /** Items of a typed list do not repeat its type; custom resources have none to Go. */
+  /** As in Kubernetes, list items omit kind and apiVersion, except for custom resources. */
   private static JsonNode item(Served served, ObjectNode object) {
     return served.resource().isCustom() ? object : object.without(List.of("kind", "apiVersion"));
   }
@@ -142,7 +142,7 @@ public final class Presenter {
         .orElseGet(() -> BuiltInKind.of(resource).table());
   }
 
-  /** The metadata of a table with a single object. */
+  /** Returns the metadata of a table with a single object. */
   private static ObjectNode version(ObjectNode object) {
     return ListMeta.empty().setResourceVersion(Metadata.resourceVersion(object)).tree();
   }
@@ -155,7 +155,7 @@ public final class Presenter {
   }
 
   private static void stream(ApiCall call, Served served, Acceptance acceptance, Listing listing) {
-    Body body = body(served.resource(), acceptance, listing); // which may be refused while no answer has begun
+    Body body = body(served.resource(), acceptance, listing); // may fail, so it precedes the response
     try (var out = call.stream(200, acceptance.contentType())) {
       body.write(out);
       AuditContext.current().responseEnding();

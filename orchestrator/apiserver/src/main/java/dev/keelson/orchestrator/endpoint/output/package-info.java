@@ -1,8 +1,9 @@
 /**
- * Answers: objects, lists, tables and watch events, in the format and version that the client asks for.
+ * Encodes responses: objects, lists, tables and watch events, in the format and version that the client asks for.
  *
- * <p>Enter at {@link dev.keelson.orchestrator.endpoint.output.Presenter} and {@link
- * dev.keelson.orchestrator.endpoint.output.EventForm}. No state.
+ * <p>Start at {@link dev.keelson.orchestrator.endpoint.output.Presenter} and
+ * {@link dev.keelson.orchestrator.endpoint.output.EventForm}. Everything runs on the request's thread; only
+ * {@code JoinedLines} has state that requests share.
  *
  * <p>Must not know: verbs, permissions.
  */

@@ -10,7 +10,9 @@ import java.util.stream.Stream;
 final class ContainerChoice {
   private ContainerChoice() {}
 
-  /** @param asked may be empty */
+  /**
+   * @param asked the requested container; may be empty if the pod has only one
+   */
   static String of(Pod pod, String asked) {
     var spec = pod.spec();
     if (!asked.isEmpty()) {

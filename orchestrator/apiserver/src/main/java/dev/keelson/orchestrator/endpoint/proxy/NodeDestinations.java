@@ -24,12 +24,12 @@ public final class NodeDestinations {
     this.addressTypes = List.copyOf(addressTypes);
   }
 
-  /** The agent, for requests that this server builds. */
+  /** Returns a destination at a node's agent, for a request that this server builds itself. */
   public Destination of(String node, String target) {
     return new Destination(agent(node, find(node), Role.AGENT), target);
   }
 
-  /** The destination of a user's proxy request. Any process may listen on other ports, so they count as pods. */
+  /** Returns where a user's proxy request goes. Any process may listen on other ports, so they count as pods. */
   Destination proxied(ProxyName node, String target) {
     var object = find(node.name());
     var status = object.status();
@@ -50,7 +50,7 @@ public final class NodeDestinations {
     return lookup.sure(Node.TYPE, "", node).orElseThrow(() -> Refusals.notFound("", "nodes", node));
   }
 
-  /** Negative if the agent does not listen. */
+  /** Returns the agent's port; negative if the agent does not listen. */
   private static int agentPort(NodeStatus status) {
     int port = status.daemonEndpoints().kubeletEndpoint().port();
     return port == 0 ? KUBELET_PORT : port;

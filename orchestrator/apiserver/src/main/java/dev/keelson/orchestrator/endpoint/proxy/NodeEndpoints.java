@@ -11,10 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.StringJoiner;
 
-/**
- * Requests that the agent of a pod's node handles: logs, exec, attach, port-forward, and everything below a node's
- * proxy.
- */
+/** Forwards logs, exec, attach, port-forward and node proxy requests to the agent of a node. */
 public final class NodeEndpoints {
   private static final List<String> LOG_OPTIONS =
       List.of("follow", "previous", "sinceSeconds", "sinceTime", "timestamps", "tailLines", "limitBytes", "stream");
@@ -31,7 +28,7 @@ public final class NodeEndpoints {
     this.relay = relay;
   }
 
-  /** A pod that is on no node yet has an empty log. */
+  /** Streams a container's log, which is empty while the pod is not scheduled. */
   public void log(ApiCall call, Served served) {
     var pod = pod(call, served);
     var container = ContainerChoice.of(pod, call.query().text("container"));
@@ -76,7 +73,7 @@ public final class NodeEndpoints {
     relay.upgrade(call, nodes.of(host(pod), path("portForward", pod) + query));
   }
 
-  /** Everything below a node's proxy is the agent's, unless the name has another port. */
+  /** Forwards a request under a node's proxy to its agent, unless the name specifies another port. */
   public void proxy(ApiCall call, Served served) {
     relay.pass(call, nodes.proxied(ProxyName.parse(call.target().name()), ProxyTarget.of(call)));
   }

@@ -18,7 +18,7 @@ import dev.keelson.orchestrator.types.core.v1.ServicePort;
 import java.util.List;
 import java.util.Optional;
 
-/** The proxies of pods and services: this server connects to the pod itself. */
+/** Handles the proxy subresource of pods and services, by connecting to the pod directly. */
 public final class ProxyEndpoints {
   private static final int HTTP_PORT = 80;
 
@@ -104,7 +104,7 @@ public final class ProxyEndpoints {
     return status.podIP().equals(ip) || status.podIPs().stream().anyMatch(each -> each.ip().equals(ip));
   }
 
-  /** Endpoints have the service's names of ports. */
+  /** Returns the name of the requested service port, by which Endpoints list their ports. */
   private static String portName(String asked, List<ServicePort> ports) {
     for (var port : ports) {
       if (asked.isEmpty() || String.valueOf(port.port()).equals(asked) || port.name().equals(asked)) {

@@ -6,7 +6,7 @@ import dev.keelson.orchestrator.status.Refusals;
 /**
  * Parses the name of a proxy request: {@code name}, {@code name:port}, {@code https:name:port}; the port may be a name.
  *
- * @param port empty for the first there is
+ * @param port empty for the first port
  */
 record ProxyName(boolean secure, String name, String port) {
   static ProxyName parse(String text) {

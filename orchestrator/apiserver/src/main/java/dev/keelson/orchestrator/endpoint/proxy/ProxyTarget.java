@@ -2,11 +2,11 @@ package dev.keelson.orchestrator.endpoint.proxy;
 
 import dev.keelson.orchestrator.call.ApiCall;
 
-/** The path and query that a proxied request has for its backend: everything after the proxy's own path, unchanged. */
+/** Extracts the backend's path and query from a proxy request: everything after the proxy's own path, unchanged. */
 public final class ProxyTarget {
   /** The slashes in {@code /api/v1/nodes/NAME/proxy}, and in its old form {@code /api/v1/proxy/nodes/NAME}. */
   private static final int SLASHES = 5;
-  /** The same with {@code /namespaces/NAMESPACE}. */
+  /** The slashes in such a path with {@code /namespaces/NAMESPACE}. */
   private static final int SLASHES_IN_NAMESPACE = 7;
 
   private ProxyTarget() {}

@@ -1,9 +1,10 @@
 /**
- * Requests that the API server passes on: {@code exec}, {@code attach}, {@code port-forward} and {@code log} to nodes,
+ * Requests that the API server forwards: {@code exec}, {@code attach}, {@code port-forward} and {@code log} to nodes,
  * {@code proxy} to nodes, pods and services.
  *
- * <p>Enter at {@link dev.keelson.orchestrator.endpoint.proxy.NodeEndpoints} and {@link
- * dev.keelson.orchestrator.endpoint.proxy.ProxyEndpoints}. No state.
+ * <p>Start at {@link dev.keelson.orchestrator.endpoint.proxy.NodeEndpoints} and
+ * {@link dev.keelson.orchestrator.endpoint.proxy.ProxyEndpoints}. The classes are stateless and run on the request's
+ * thread.
  *
  * <p>Must not know: permissions, how objects are encoded.
  */

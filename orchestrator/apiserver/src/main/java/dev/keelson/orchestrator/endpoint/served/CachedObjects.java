@@ -11,7 +11,7 @@ import dev.keelson.orchestrator.resource.Resource;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLongArray;
 
-/** Built-in objects, whose updates start with the version in the watch cache. Any thread. */
+/** Stores built-in objects, and lets an update start from the cached version to save a read. Thread-safe. */
 public final class CachedObjects implements ObjectRegistry {
   private static final int SLOTS = 256;
 
@@ -60,7 +60,7 @@ public final class CachedObjects implements ObjectRegistry {
     return stored.isStale(old);
   }
 
-  /** Not the maximum: revisions go back when the store is restored. */
+  /** Records a write's revision. It does not keep the maximum, because revisions go back after a restore. */
   private ObjectNode noted(ObjectNode object) {
     written.set(slot(Metadata.name(object)), Long.parseLong(Metadata.resourceVersion(object)));
     return object;

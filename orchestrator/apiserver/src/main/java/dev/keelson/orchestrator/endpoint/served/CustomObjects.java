@@ -10,14 +10,14 @@ import dev.keelson.orchestrator.types.ApiObject;
 import java.util.Optional;
 
 /**
- * Custom resources in the store, each in the version in which it was written. Reads and writes return their
- * {@link StoredForm}.
+ * Stores custom resources, each in the version in which it was written. Reads and writes return their
+ * {@link StoredForm}. Thread-safe.
  */
 public final class CustomObjects implements ObjectRegistry {
   private final ObjectRegistry stored;
   private final Resource resource;
 
-  /** Spares updates without a change a second read, as long as no outdated object has been found. */
+  /** Whether an outdated object was ever found. Until then, updates without a change skip a second read. */
   private volatile boolean hasOutdated;
 
   /** @param resource the storage version */
@@ -71,7 +71,7 @@ public final class CustomObjects implements ObjectRegistry {
     return stored.isStale(old);
   }
 
-  /** The object exactly as it is stored, if that is in another version, or with other fields than reads return. */
+  /** Returns the object exactly as stored, if it has an old version or other fields than reads return. */
   Optional<ObjectNode> outdated(ObjectNode old) {
     return !hasOutdated ? Optional.empty()
         : stored.find(Metadata.namespace(old), Metadata.name(old)).filter(there -> renew(there.deepCopy()));

@@ -57,7 +57,7 @@ public final class Selections {
     return required(served, fields).map(selection::requiring).orElse(selection);
   }
 
-  /** Nodes select by these, so there may be thousands of such lists and watches. */
+  /** Returns the name or node name to look up in an index. Nodes select by these, in thousands of watches. */
   private static Optional<IndexedValue> required(Served served, FieldSelector fields) {
     return fields.terms().stream()
         .filter(term -> term.equal()
@@ -65,7 +65,7 @@ public final class Selections {
         .map(term -> new IndexedValue(term.field(), term.value())).findFirst();
   }
 
-  /** The old way to watch one object has its name in the path. */
+  /** Adds the name from the path as a selector term, for the deprecated watch of a single object. */
   private static FieldSelector named(FieldSelector fields, String name) {
     if (name.isEmpty()) {
       return fields;
@@ -76,9 +76,8 @@ public final class Selections {
   }
 
   /**
-   * The condition for objects. The cache calls it for all watchers in turn, so it must not wait for a conversion
-   * webhook. That is only called if the client's version has a field of its own, and its failure is then reported to
-   * the watcher.
+   * Returns the filter for objects. The cache calls it for all watchers in turn, so it avoids conversion webhooks: it
+   * only converts for a field selector in another version than the cached one.
    */
   static Predicate<Entry> accepts(Served served, LabelSelector labels, FieldSelector fields) {
     boolean byKey = fields.terms().stream().map(FieldSelector.Term::field)

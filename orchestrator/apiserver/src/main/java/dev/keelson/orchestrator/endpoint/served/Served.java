@@ -18,29 +18,32 @@ import dev.keelson.orchestrator.user.User;
 /**
  * A resource in a version that clients can use, with access to the objects of its stored version.
  *
- * @param resource as it is asked for
- * @param stored the row of the stored version; often the same
+ * @param resource the requested version
+ * @param stored the stored version; often the same
  * @param versions converts between the two
- * @param objects for writes, and reads that writes begin with; in the version in which writes are decided
- * @param cache for reads
+ * @param objects the storage for writes and the reads that precede them, in the version {@link #decided}
+ * @param cache serves gets, lists and watches
  */
 public record Served(Resource resource, Resource stored, Versions versions, ObjectRegistry objects, WatchCache cache) {
-  /** The row in whose version writes are decided: the stored one of built-in kinds, the client's own of custom ones. */
+  /**
+   * Returns the version in which writes are admitted and validated: the stored version of a built-in resource, the
+   * requested version of a custom one.
+   */
   public Resource decided() {
     return resource.isCustom() ? resource : stored;
   }
 
-  /** An object of the client's in the version in which writes are decided; may change it. */
+  /** Converts a client's object to the version {@link #decided}; may change the argument. */
   public ObjectNode toDecided(ObjectNode object) {
     return resource.isCustom() ? object : versions.toStored(object);
   }
 
-  /** Does not change the object, but may return it. */
+  /** Converts a stored object to the client's version. Does not change the argument, but may return it. */
   public ObjectNode fromStored(ObjectNode object) {
     return versions.fromStored(isConverted() || resource.isCustom() ? object.deepCopy() : object);
   }
 
-  /** For the lists and watches of a user. */
+  /** Returns the resource as a user's lists and watches see it: the agents' account gets reduced pods. */
   public Served seenBy(User user) {
     boolean pods = resource.group().isEmpty() && resource.plural().equals("pods");
     return pods && user.name().equals(Names.NODE_AGENTS.user())
@@ -48,14 +51,14 @@ public record Served(Resource resource, Resource stored, Versions versions, Obje
         : this;
   }
 
-  /** How the client wants to see its objects. */
+  /** Returns the response format that the client accepts. */
   public Acceptance acceptance(ApiCall call) {
     return !resource.isCustom() && Messages.isKnown(resource.version().toString(), resource.kind())
         ? Acceptance.ofBuiltIn(call.http())
         : Acceptance.ofCustom(call.http());
   }
 
-  /** Whether what the cache has is not what the client is to see. */
+  /** Whether cached objects must be converted before the client gets them. */
   public boolean isConverted() {
     return !resource.equals(stored) || versions.hidesFields()
         || stored.custom().filter(Custom::isConvertedElsewhere).isPresent();

@@ -17,20 +17,20 @@ public interface Versions {
 
   ObjectNode fromStored(ObjectNode object);
 
-  /** As one by one, in their order; a server that converts is asked once. */
+  /** Converts several objects, keeping their order, with one call to a conversion webhook. */
   List<ObjectNode> fromStored(List<ObjectNode> objects);
 
-  /** From the client's version of other versions to that of these, for admission: no field is pruned. */
+  /** Converts from the client version of {@code other} to this one's, for admission. No field is pruned. */
   default ObjectNode from(Versions other, ObjectNode object) {
     return fromStored(other.toStored(object));
   }
 
-  /** The values that selectors see of an object in the client's version. */
+  /** Returns an object's selectable fields in the client's version. */
   default Map<String, String> selectable(Entry entry, FieldReader reader) {
     return reader.fields(fromStored(entry.tree()));
   }
 
-  /** Whether clients of the stored version, too, see something else than what is stored. */
+  /** Whether fields are hidden even from clients of the stored version. */
   default boolean hidesFields() {
     return false;
   }

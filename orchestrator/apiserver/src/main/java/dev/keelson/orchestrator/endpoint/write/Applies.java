@@ -35,7 +35,7 @@ public final class Applies {
     this.ownership = ownership;
   }
 
-  /** Without Go's defaults, because fields that the client does not mention are not owned. */
+  /** Parses the body without adding Go's zero values, because the client must not own fields that it omits. */
   private static ObjectNode asWritten(ApiCall call) {
     if (Codec.parse(call.http().body(), Format.YAML).root() instanceof ObjectNode desired) {
       return desired;
@@ -57,7 +57,7 @@ public final class Applies {
     }
   }
 
-  /** Kubernetes first reports a missing object, a wrong type in the words of field management, and conflicts. */
+  /** Defers a decoding error, because Kubernetes first reports a missing object, schema violations and conflicts. */
   private Change refused(ApiCall call, Served served, Write write, Refusal unreadable) {
     if (!call.release().atLeast(Release.V1_33)) {
       throw unreadable;

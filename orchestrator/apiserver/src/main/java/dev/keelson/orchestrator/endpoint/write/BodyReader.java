@@ -10,9 +10,9 @@ import dev.keelson.orchestrator.verb.WriteOptions.FieldValidation;
 /** Decodes the object in a request's body according to its Content-Type. */
 public interface BodyReader {
   /**
-   * An object of a known kind.
+   * Decodes the body as an object of the target's kind.
    *
-   * @throws dev.keelson.orchestrator.status.Refusal 400 or 415, in Kubernetes' words
+   * @throws dev.keelson.orchestrator.status.Refusal 400 or 415, worded as in Kubernetes
    */
   ObjectNode read(ApiCall call, Target target, FieldValidation validation);
 

@@ -36,7 +36,7 @@ public final class CodecBodies implements BodyReader {
     var format = format(call, target);
     try {
       return format == Format.PROTOBUF ? MissingNode.getInstance() : Codec.parse(call.http().body(), format).root();
-    } catch (Refusal _) { // of a value in an unknown field, which decoding skips
+    } catch (Refusal _) { // caused by a value in an unknown field, which decoding skips
       return MissingNode.getInstance();
     }
   }

@@ -37,7 +37,7 @@ public final class Patches {
     this.kinds = kinds;
   }
 
-  /** A change of the object as the client sees it. */
+  /** Returns the change that applies the patch to the object in the client's version. */
   public Change of(PatchType type, ApiCall call, Served served, FieldValidation validation) {
     var document = Codec.parse(call.http().body(), Format.JSON);
     boolean statusAlone = document.problems().isEmpty() && isOfStatusAlone(type, call, served, document.root());
@@ -59,7 +59,7 @@ public final class Patches {
     };
   }
 
-  /** As nodes send it. The defaults of the status of other kinds may depend on their spec. */
+  /** Whether the patch only changes a pod's or node's status. Other kinds may default their status from the spec. */
   private static boolean isOfStatusAlone(PatchType type, ApiCall call, Served served, JsonNode patch) {
     return type != PatchType.JSON && call.target().subresource().equals("status") && !served.isConverted()
         && NODES_WRITE.contains(served.resource().qualified()) && patch.path("status").isObject()
@@ -77,7 +77,8 @@ public final class Patches {
   /**
    * Patches and decodes the status without the rest of the object, which a write of the status discards.
    *
-   * @return without a spec; empty if there is anything to report, because the messages quote the whole object
+   * @return the object without its spec; empty if there is anything to report, because the messages quote the whole
+   *     object
    */
   private Optional<ObjectNode> status(PatchType type, Served served, JsonNode patch, ObjectNode old) {
     var part = Metadata.shallowCopy(old).retain("kind", "apiVersion", "metadata", "status");
@@ -94,7 +95,7 @@ public final class Patches {
     return decoded.problems().isEmpty() ? Optional.of(decoded.object()) : Optional.empty();
   }
 
-  /** What a patch has made unreadable is the patch's fault, and not that of the request's form. */
+  /** Decodes a patched object. A failure is reported as an invalid patch (422), not as a bad request. */
   public static Decoded decoded(Codec codec, ObjectNode patched, Target target) {
     try {
       return codec.decode(patched, target);

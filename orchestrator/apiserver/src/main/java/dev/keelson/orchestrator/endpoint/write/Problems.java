@@ -10,7 +10,7 @@ import java.util.function.Function;
 final class Problems {
   private Problems() {}
 
-  /** Does what the request wants to be done about them; {@code strict} words the refusal. */
+  /** Rejects, warns of or ignores the problems; {@code strict} builds the error. */
   static void reportProblems(
       ApiCall call, Decoded decoded, FieldValidation validation, Function<String, Refusal> strict) {
     if (decoded.problems().isEmpty()) {

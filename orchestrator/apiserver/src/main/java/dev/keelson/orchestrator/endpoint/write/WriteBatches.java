@@ -12,12 +12,13 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds updates that may wait, and lets them go together, so that the store syncs its log once for many. Each remains
- * a compare-and-set of its own, and is answered when it is durable. Any thread.
+ * Delays updates that are marked as not urgent and releases them together, so that the store syncs its log once for
+ * many. Each remains its own compare-and-set, and gets its response when it is durable. Thread-safe: each update waits
+ * on its request's thread.
  */
 public final class WriteBatches {
   private static final int WRITES_MAX = 128;
-  /** A batch ends when no write arrives for so long, because further ones may wait for the seats that it holds. */
+  /** A batch ends when no write arrives for this long: further writes may be waiting for its flow control seats. */
   private static final Duration GAP = Duration.ofMillis(20);
   private static final Duration DELAY_MAX = Duration.ofMillis(250);
 
@@ -45,12 +46,12 @@ public final class WriteBatches {
     this.delayMax = delayMax;
   }
 
-  /** The same objects, whose replacements wait for a batch. */
+  /** Wraps a registry so that {@code replace} waits for a batch. */
   public ObjectRegistry of(ObjectRegistry objects) {
     return new Batched(this, objects);
   }
 
-  /** The first write of a batch times it. */
+  /** Joins the open batch and waits for its release. The batch's first writer runs the timer. */
   void await() throws InterruptedException {
     Batch batch;
     int place;

@@ -26,7 +26,7 @@ public final class Writer {
     return write(call, served, options.dryRun(), options.given(), options.manager());
   }
 
-  /** Refuses a client that accepts none of the answers that there are: after the write it would be too late. */
+  /** Creates the write. Checks the Accept header first, because after the write it would be too late to fail. */
   public static Write write(ApiCall call, Served served, boolean dryRun, ObjectNode options, String manager) {
     var _ = served.acceptance(call);
     var target = call.target();
@@ -36,7 +36,7 @@ public final class Writer {
         new Owner(manager, served.resource().version().toString(), target.subresource()), call::warn);
   }
 
-  /** The object must be where the request's path says it is. */
+  /** Checks that the object's name and namespace match the request's path, and sets its namespace. */
   public static void checkPlace(ApiCall call, Served served, ObjectNode object) {
     var target = call.target();
     checkNamespace(call, served, object);
@@ -53,7 +53,7 @@ public final class Writer {
     }
   }
 
-  /** As {@link #checkPlace}, for a Binding or an Eviction, which has the name of its pod. */
+  /** Like {@link #checkPlace}, for a Binding or an Eviction, which has the name of its pod. */
   public static void checkPod(ApiCall call, Served pods, ObjectNode object, String kind) {
     checkNamespace(call, pods, object);
     if (!call.target().name().isEmpty() && !Metadata.name(object).equals(call.target().name())) {
@@ -71,8 +71,8 @@ public final class Writer {
   }
 
   /**
-   * No patch makes another object of the one that is there. Who replaces an object says by the uid which one he means,
-   * and is told of a conflict. After 1.32, validation reports this together with the object's other errors.
+   * Rejects a patch that changes the UID; in a PUT, by contrast, the UID is a precondition. After 1.32, validation
+   * reports this together with the object's other errors.
    */
   static void checkUid(ApiCall call, Served served, ObjectNode patched, ObjectNode old) {
     if (call.release().atLeast(Release.V1_33)) {
