@@ -6,7 +6,7 @@ import java.math.BigInteger;
 
 /** A range of cluster addresses, without its first and last one. */
 record AddressRange(IpNetwork network) {
-  /** The bands for requested and for arbitrary addresses meet here (KEP-3070). */
+  /** The smallest size of the lower band, which is kept for explicitly requested addresses (KEP-3070). */
   private static final int LOWER_BAND_MIN = 16;
   private static final int LOWER_BAND_MAX = 256;
 
@@ -23,22 +23,21 @@ record AddressRange(IpNetwork network) {
     return new AddressRange(network);
   }
 
-  /** As Services and nodes call it. */
   IPFamily family() {
     return network.base().isSix() ? IPFamily.IPV6 : IPFamily.IPV4;
   }
 
-  /** How many of its addresses the allocator chooses from. Those beyond are only given out on request. */
+  /** Returns how many addresses the allocator chooses from. Higher ones are only allocated on explicit request. */
   int size() {
     return network.hosts().min(BigInteger.valueOf(Limits.CHOICES_MAX)).intValue();
   }
 
-  /** The address that belongs to the service {@code kubernetes}. */
+  /** Returns the address of the service {@code kubernetes}. */
   String first() {
     return at(0);
   }
 
-  /** Below this offset are addresses that are only given out on request, as long as there are others. */
+  /** Returns the size of the lower band, which is only allocated on request or when the upper band is full. */
   int lowerBand() {
     int all = size() + 2;
     return all <= LOWER_BAND_MIN ? 0 : Math.clamp(all / LOWER_BAND_MIN, LOWER_BAND_MIN, LOWER_BAND_MAX);

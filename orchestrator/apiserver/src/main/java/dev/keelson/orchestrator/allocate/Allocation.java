@@ -5,9 +5,9 @@ package dev.keelson.orchestrator.allocate;
  * when the result of the write is known. If it is unknown, call neither; {@link Repair} finds out later.
  */
 public interface Allocation {
-  /** The Service is stored: what the former one needs no more is given back. */
+  /** Commits after the Service was stored, and releases what only its previous state used. */
   void keep();
 
-  /** The Service is certainly not stored: what was taken for it is given back. */
+  /** Rolls back after the write has certainly failed, and releases what was allocated for it. */
   void giveBack();
 }

@@ -19,7 +19,7 @@ public final class CarryOver {
 
   private CarryOver() {}
 
-  /** Makes clusterIP and clusterIPs of a new Service say the same. */
+  /** Fills in clusterIPs of a new Service from clusterIP. */
   public static void normalize(Service service) {
     var spec = service.editSpec();
     if (spec.clusterIPs().isEmpty() && !spec.clusterIP().isEmpty()) {
@@ -27,7 +27,7 @@ public final class CarryOver {
     }
   }
 
-  /** Completes an update by what is stored. */
+  /** Fills in the fields that an update omits from the stored Service. */
   public static void complete(Service service, Service stored) {
     var spec = service.editSpec();
     var old = stored.spec();
@@ -69,12 +69,12 @@ public final class CarryOver {
     }
   }
 
-  /** Without the port for health checks. */
+  /** Returns the node ports, except the health check port. */
   private static Set<Integer> nodePorts(ServiceSpec spec) {
     return spec.ports().stream().map(ServicePort::nodePort).filter(port -> port != 0).collect(Collectors.toSet());
   }
 
-  /** The older field, clusterIP, is what older clients change. */
+  /** Keeps clusterIP and clusterIPs consistent, because older clients change only clusterIP. */
   private static void normalize(ServiceSpec spec, ServiceSpec old) {
     boolean sameAddress = spec.clusterIP().equals(old.clusterIP());
     boolean sameAddresses = spec.clusterIPs().equals(old.clusterIPs());
@@ -116,7 +116,7 @@ public final class CarryOver {
     };
   }
 
-  /** What the client has changed stays, for validation to refuse. */
+  /** Removes a field unless the client has changed it; validation rejects a changed one. */
   private static void dropUnchanged(ServiceSpec spec, ServiceSpec old, String field) {
     if (spec.json().path(field).equals(old.json().path(field))) {
       spec.tree().remove(field);

@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
 
 /**
  * Allocates cluster addresses: an IPAddress object (networking.k8s.io/v1) for each, named after the address. Creating
- * the object allocates the address, so two servers never allocate the same one.
+ * the object allocates the address, so two servers never allocate the same one. Thread-safe.
  */
 final class ClusterAddresses {
   static final String KEYS = "ipaddresses/";
@@ -26,7 +26,7 @@ final class ClusterAddresses {
   private final ServiceRanges ranges;
   private final RandomGenerator random;
   private final InstantSource clock;
-  /** By family. It is tried first, so that a full range does not slow down every request. */
+  /** The last range used for each family. It is tried first, so that a full range does not slow every request. */
   private final Map<IPFamily, AddressRange> lastUsed = new ConcurrentHashMap<>();
 
   ClusterAddresses(Ledger ledger, ServiceRanges ranges, RandomGenerator random, InstantSource clock) {
@@ -36,12 +36,12 @@ final class ClusterAddresses {
     this.clock = clock;
   }
 
-  /** How the object for an address is called, in whatever spelling a Service has it. */
+  /** Returns the name of the IPAddress object, which is the canonical form of the address. */
   static String name(String address) {
     return IpSyntax.parse(address).map(IpSyntax::text).orElse(address);
   }
 
-  /** Takes this address. */
+  /** Allocates the given address. */
   void take(IPFamily family, String address, ServiceName service, Mode mode) throws TakenException {
     if (!ranges.isFirst(address) && !isInRange(family, address, false) && !isInRange(family, address, true)) {
       throw new TakenException(ranges.hasServiceCidrs() && mode != Mode.DRY_RUN
@@ -105,7 +105,7 @@ final class ClusterAddresses {
     return Optional.empty();
   }
 
-  /** Gives the address back, if it is this service that has it. */
+  /** Releases the address if it belongs to the given service. */
   void release(String address, ServiceName service) {
     ledger.read(KEYS + name(address)).map(IPAddress::of)
         .filter(taken -> ServiceName.parent(taken).equals(service))
@@ -116,7 +116,7 @@ final class ClusterAddresses {
     return IPAddress.TYPE.views(ledger.list(KEYS));
   }
 
-  /** Whether it was dropped: not when it is no longer as it was read. */
+  /** Deletes an IPAddress; returns false if it has changed since it was read. */
   boolean drop(IPAddress record) {
     return ledger.delete(KEYS + record.name(), record.metadata().resourceVersion());
   }

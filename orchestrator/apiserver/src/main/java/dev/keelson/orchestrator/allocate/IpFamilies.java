@@ -10,9 +10,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Defaults of ipFamilies and ipFamilyPolicy, in the order in which kube-apiserver finds them.
+ * Sets the defaults of ipFamilies and ipFamilyPolicy, in the same order of steps as kube-apiserver.
  *
- * @param configured of which the cluster has addresses; who does not choose gets the first
+ * @param configured the families for which the cluster has addresses; the first is the default
  */
 record IpFamilies(List<IPFamily> configured) {
   private static final String POLICY = "spec.ipFamilyPolicy";
@@ -21,7 +21,7 @@ record IpFamilies(List<IPFamily> configured) {
     configured = List.copyOf(configured);
   }
 
-  /** Fills in what is missing; returns what cannot be had. */
+  /** Fills in the missing fields, and returns errors for what the cluster cannot provide. */
   List<FieldError> settle(ServiceSpec spec, Optional<ServiceSpec> old) {
     if (!Services.wantsAddress(spec) || old.filter(before -> staysPreferred(spec, before)).isPresent()) {
       return List.of();
@@ -37,14 +37,14 @@ record IpFamilies(List<IPFamily> configured) {
       return errors;
     }
     if (isUnselected(spec)) {
-      // Its endpoints are made by hand, and may be of a family that services do not have.
+      // Its endpoints are managed manually, and may have a family without a service range.
       add(spec, !single);
       return List.of();
     }
     return settleFamilies(spec, single);
   }
 
-  /** A cluster that gets or loses a second family changes no service by that. */
+  /** A PreferDualStack service stays unchanged when the cluster gains or loses a second family. */
   private static boolean staysPreferred(ServiceSpec spec, ServiceSpec old) {
     return spec.ipFamilyPolicy() == IPFamilyPolicy.PREFER_DUAL_STACK
         && old.ipFamilyPolicy() == IPFamilyPolicy.PREFER_DUAL_STACK
@@ -60,7 +60,7 @@ record IpFamilies(List<IPFamily> configured) {
         .orElse(isUnselected(spec) ? IPFamilyPolicy.REQUIRE_DUAL_STACK : IPFamilyPolicy.SINGLE_STACK);
   }
 
-  /** Who asks for one family alone gives the second back; nobody else may. */
+  /** Drops the second family on a change to SingleStack, and rejects dropping it with any other policy. */
   private static List<FieldError> reduce(ServiceSpec spec, ServiceSpec old, boolean single) {
     var errors = new ArrayList<FieldError>();
     if (single && spec.clusterIPs().size() > 1 && spec.clusterIPs().equals(old.clusterIPs())) {
@@ -93,7 +93,7 @@ record IpFamilies(List<IPFamily> configured) {
     return errors;
   }
 
-  /** What the addresses say of families that are not named. */
+  /** Derives missing ipFamilies from clusterIPs. */
   private void infer(ServiceSpec spec, List<FieldError> errors) {
     var addresses = spec.clusterIPs();
     var families = new ArrayList<>(spec.ipFamilies());

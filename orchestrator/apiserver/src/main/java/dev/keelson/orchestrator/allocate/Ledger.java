@@ -11,18 +11,18 @@ import java.util.Optional;
  * <p>An exception always means that the result is unknown, never that the write was refused.
  */
 public interface Ledger {
-  /** Not older than this call. {@code metadata.resourceVersion} identifies the version. */
+  /** Reads the current state of an object, with its {@code metadata.resourceVersion}. */
   Optional<ObjectNode> read(String key);
 
-  /** The objects whose keys begin with this, not older than this call. */
+  /** Lists the current state of the objects under a key prefix. */
   List<ObjectNode> list(String keyPrefix);
 
-  /** Says false when there is one already. */
+  /** Creates an object; returns false if the key exists. */
   boolean create(String key, ObjectNode object);
 
-  /** Says false when what is stored is not of the {@code metadata.resourceVersion} that this carries. */
+  /** Replaces an object; returns false if the stored {@code metadata.resourceVersion} differs from the object's. */
   boolean replace(String key, ObjectNode object);
 
-  /** Says false when what is stored is not of that version, or not there. */
+  /** Deletes an object; returns false if it is missing or has another version. */
   boolean delete(String key, String resourceVersion);
 }

@@ -15,15 +15,15 @@ final class Limits {
   static final int RECORD_ATTEMPTS_MAX = 64;
 
   /**
-   * A node port without a service is released when that many repairs in a row have found it so, as in kube-apiserver:
-   * the object does not contain when a port was allocated.
+   * The number of consecutive repairs that must find a node port unused before it is released, as in kube-apiserver.
+   * The record does not say when a port was allocated.
    */
   static final int LEAK_SIGHTINGS = 3;
 
   /** 2^20 addresses, the largest range that kube-apiserver accepts. */
   static final int RANGE_BITS_MAX = 20;
 
-  /** Of a larger ServiceCIDR, such as an IPv6 /64, so many addresses are used: more than a store holds Services. */
+  /** The most addresses used from a large ServiceCIDR, such as an IPv6 /64. No store holds that many Services. */
   static final int CHOICES_MAX = 1 << 30;
 
   private Limits() {}

@@ -14,7 +14,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
-/** Allocates node ports: one RangeAllocation object with a bit for each port. */
+/** Allocates node ports: one RangeAllocation object with a bit for each port. Thread-safe. */
 final class NodePorts {
   static final String KEY = "ranges/servicenodeports";
 
@@ -102,7 +102,7 @@ final class NodePorts {
   }
 
   private PortBitmap grant(List<RequestedPort> requested, String service, PortBitmap before, List<Integer> taken) {
-    // Explicitly requested ports come first, because otherwise an arbitrary one might be equal.
+    // Explicitly requested ports come first, so that a random choice cannot take one of them.
     var bitmap = before;
     for (var desired : requested) {
       if (!desired.any()) {

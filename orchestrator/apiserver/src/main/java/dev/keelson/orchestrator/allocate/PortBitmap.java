@@ -23,7 +23,7 @@ record PortBitmap(PortRange range, BigInteger bits) {
 
   String text() {
     var bytes = bits.toByteArray();
-    // The sign has no place in the text.
+    // Drop the sign byte.
     var unsigned = bytes[0] == 0 ? Arrays.copyOfRange(bytes, 1, bytes.length) : bytes;
     return Base64.getEncoder().encodeToString(unsigned);
   }
@@ -44,7 +44,7 @@ record PortBitmap(PortRange range, BigInteger bits) {
     return range.contains(port) ? new PortBitmap(range, bits.clearBit(port - range.first())) : this;
   }
 
-  /** Any port that is free, from the upper band while there is one. */
+  /** Returns a random free port, from the upper band if possible. */
   Optional<Integer> free(RandomGenerator random) {
     int lower = range.lowerBand();
     return free(lower, range.size(), random).or(() -> free(0, lower, random));

@@ -13,15 +13,15 @@ import java.util.stream.IntStream;
 /**
  * Computes which node ports a Service needs in addition to the ones it has. Changes nothing.
  *
- * @param freed what it has and needs no more
+ * @param freed the node ports that the Service no longer needs
  */
 record PortPlan(List<RequestedPort> requested, Set<Integer> freed) {
-  /** A new Service in 1.32, where earlier versions of Keelson let ports of different numbers share a node port. */
+  /** Plans a new Service with 1.32 emulated, where Keelson lets ports with different numbers share a node port. */
   static PortPlan sharing(ServiceSpec spec) {
     return new PortPlan(distinct(create(spec).requested()), Set.of());
   }
 
-  /** A new Service. Only ports of the same number, such as 53 of TCP and of UDP, share a node port. */
+  /** Plans a new Service. Only ports of the same number, such as 53 of TCP and of UDP, share a node port. */
   static PortPlan create(ServiceSpec spec) {
     var requested = new ArrayList<RequestedPort>();
     if (Services.wantsNodePorts(spec)) {
@@ -70,7 +70,7 @@ record PortPlan(List<RequestedPort> requested, Set<Integer> freed) {
     return requested;
   }
 
-  /** The indexes of the ports that need a new node port. */
+  /** Returns the indexes of the ports that need a new node port. */
   private static List<Integer> requesting(ServiceSpec spec, Set<Integer> had) {
     var ports = spec.ports();
     return IntStream.range(0, ports.size()).filter(index -> isRequested(ports.get(index), spec, had)).boxed().toList();
@@ -93,7 +93,7 @@ record PortPlan(List<RequestedPort> requested, Set<Integer> freed) {
     return new RequestedPort("", spec.healthCheckNodePort(), spec::setHealthCheckNodePort);
   }
 
-  /** TCP and UDP may share a port that is asked for by number; it is taken once. */
+  /** Merges requests for the same explicit node port, which TCP and UDP may share. */
   private static List<RequestedPort> distinct(List<RequestedPort> requested) {
     Map<Integer, Integer> positions = new HashMap<>();
     var all = new ArrayList<RequestedPort>();

@@ -27,7 +27,7 @@ record PortRange(int first, int last) {
     return first <= port && port <= last;
   }
 
-  /** Below this offset are ports that are only given out on request, as long as there are others (KEP-3668). */
+  /** Returns the size of the lower band, which is allocated only on request or when the rest is full (KEP-3668). */
   int lowerBand() {
     return size() <= LOWER_BAND_MIN ? 0 : Math.clamp(size() / LOWER_BAND_SHARE, LOWER_BAND_MIN, LOWER_BAND_MAX);
   }

@@ -13,11 +13,11 @@ import java.util.function.Supplier;
 
 /**
  * Corrects the allocations that do not match the existing Services: at the start, and every few minutes on one server.
- * Owned by one thread, which remembers what it has seen.
+ * Only the worker "housekeeping" calls it.
  *
  * <p>It never releases anything that a current request may need. An address is released when it was found without its
  * Service in two rounds with an unchanged object; rounds are further apart than a request may take, so the request that
- * created it has ended. The object of node ports does not tell when a port was allocated, so a port must be found
+ * created it has ended. The object of node ports does not record when a port was allocated, so a port must be found
  * unused in several rounds. Clocks of different machines are never compared.
  */
 public final class Repair {
@@ -36,13 +36,13 @@ public final class Repair {
   }
 
   /**
-   * One round; it has to come later after the one before than any request may take.
+   * Runs one round. Rounds must be further apart than the longest possible request.
    *
-   * @param services reads all Services, not older than the call
+   * @param services lists the current Services from the store
    */
   public Repaired run(Supplier<List<Service>> services) {
     ports.begin(() -> nodePorts(services.get()));
-    // The records come first: what is taken after this moment is not looked at.
+    // Read the records before the Services, so that anything allocated from now on is ignored.
     var records = addresses.records();
     var taken = ports.taken();
     var existing = services.get();
@@ -103,6 +103,6 @@ public final class Repair {
     return suspects.stream().filter(port -> sightings.getOrDefault(port, 0) >= Limits.LEAK_SIGHTINGS).toList();
   }
 
-  /** How many addresses were taken for services that lacked theirs or given back, and how many ports either. */
+  /** The number of corrections in one round. */
   public record Repaired(int addressesAdded, int addressesDropped, int portsChanged) {}
 }

@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Allocates addresses and ports for Services. Runs after validation and admission, immediately before a Service is
- * stored; for an update, {@link CarryOver#complete} must have run before validation. Any thread.
+ * stored; for an update, {@link CarryOver#complete} must have run before validation. Thread-safe.
  */
 public final class ServiceAllocator {
   private static final Logger LOG = LoggerFactory.getLogger(ServiceAllocator.class);
@@ -37,7 +37,7 @@ public final class ServiceAllocator {
 
   /**
    * @param portRange such as {@code 30000-32767}
-   * @throws IllegalArgumentException when it cannot be read
+   * @throws IllegalArgumentException if the port range is malformed
    */
   public ServiceAllocator(
       Ledger ledger, ServiceRanges ranges, String portRange, RandomGenerator random, InstantSource clock) {
@@ -45,26 +45,26 @@ public final class ServiceAllocator {
     this.addresses = new ClusterAddresses(ledger, ranges, random, clock);
     this.families = new IpFamilies(ranges.configured().stream().map(AddressRange::family).toList());
     this.ports = new NodePorts(ledger, PortRange.of(portRange), random);
-    // Both ServiceCIDRs and the dry run of kube-apiserver came after Keelson's answers for 1.32.
+    // With 1.32 emulated (no ServiceCIDRs), Keelson keeps its earlier behavior for dry runs and shared ports.
     this.dry = ranges.hasServiceCidrs() ? Mode.DRY_RUN : Mode.CHECK;
     this.firstPlan = ranges.hasServiceCidrs() ? PortPlan::create : PortPlan::sharing;
   }
 
-  /** The address of the service {@code kubernetes}. */
+  /** Returns the address of the service {@code kubernetes}. */
   public String firstAddress() {
     return primary.first();
   }
 
-  /** The cluster DNS address: the tenth of the range, as in kubeadm; empty if the range is smaller. */
+  /** Returns the cluster DNS address: the tenth of the range, as in kubeadm; empty if the range is smaller. */
   public Optional<String> dnsAddress() {
     return primary.size() < DNS_ADDRESS ? Optional.empty() : Optional.of(primary.at(DNS_ADDRESS - 1));
   }
 
   /**
-   * For a Service that does not exist yet, and has its name.
+   * Allocates for a new Service, which must have its name already.
    *
-   * @param dryRun nothing is taken, and some values are stand-ins
-   * @throws Refusal when something cannot be had
+   * @param dryRun whether to allocate nothing and fill in placeholders
+   * @throws Refusal if an address or port is not available
    */
   public Allocation create(Service service, boolean dryRun) {
     return create(service, dryRun ? dry : Mode.TAKE);
@@ -95,16 +95,16 @@ public final class ServiceAllocator {
   }
 
   /**
-   * Fills in what a Service would get, and takes nothing. Its fields of addresses and families must be valid.
+   * Fills in what a Service would get, but allocates nothing. Its address and family fields must be valid.
    *
-   * @throws Refusal when something cannot be had
+   * @throws Refusal if an address or port is not available
    */
   public void preview(Service service, Optional<Service> stored, boolean dryRun) {
     var mode = dryRun ? dry : Mode.CHECK;
     var _ = stored.isPresent() ? update(service, stored.get(), mode) : create(service, mode);
   }
 
-  /** For a Service that was deleted, once. */
+  /** Releases the addresses and ports of a deleted Service. Must be called only once for it. */
   public void release(Service service) {
     var spec = service.spec();
     free(ServiceName.of(service), needsAddress(spec) ? Services.addresses(spec) : List.of(), Services.nodePorts(spec));
@@ -114,7 +114,7 @@ public final class ServiceAllocator {
    * Creates a deleted IPAddress again if its Service still has the address. The next {@link Repair} may be minutes
    * away, and another Service could get the address meanwhile.
    *
-   * @param services finds one by namespace and name
+   * @param services finds a Service by namespace and name
    */
   public void restore(IPAddress deleted, BiFunction<String, String, Optional<Service>> services) {
     var name = ServiceName.parent(deleted);
@@ -126,7 +126,7 @@ public final class ServiceAllocator {
     }
   }
 
-  /** A new repair, to be run by one server from time to time. */
+  /** Creates a repair, which one server must run periodically. */
   public Repair repair() {
     return new Repair(addresses, ports);
   }
@@ -142,7 +142,7 @@ public final class ServiceAllocator {
     }
   }
 
-  /** Takes an address for each family for which the service has none, and returns these. */
+  /** Allocates an address for each family in which the service has none, and returns the new addresses. */
   private List<String> takeAddresses(Service service, ServiceSpec spec, List<String> held, Mode mode) {
     var name = ServiceName.of(service);
     var desired = Services.addresses(spec);
@@ -213,8 +213,8 @@ public final class ServiceAllocator {
   }
 
   /**
-   * @param taken addresses
-   * @param freed the addresses that are to be given back in the end
+   * @param taken the newly allocated addresses
+   * @param freed the addresses to release once the Service is stored
    */
   private record Taking(List<String> taken, List<String> freed, Mode mode) {}
 

@@ -9,7 +9,6 @@ record ServiceName(String namespace, String name) {
     return new ServiceName(service.namespace(), service.name());
   }
 
-  /** The service that an IPAddress belongs to. */
   static ServiceName parent(IPAddress address) {
     var parent = address.spec().parentRef();
     return new ServiceName(parent.namespace(), parent.name());

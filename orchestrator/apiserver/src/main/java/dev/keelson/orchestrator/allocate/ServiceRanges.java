@@ -11,7 +11,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** The ranges that cluster addresses come from: those of the flag, and those of ServiceCIDRs. Any thread. */
+/** The ranges of cluster IPs, from {@code --service-cluster-ip-range} and from ServiceCIDRs. Thread-safe. */
 public final class ServiceRanges {
   /** One per IP family, the primary family first. */
   private final List<AddressRange> configured;
@@ -23,10 +23,10 @@ public final class ServiceRanges {
   }
 
   /**
-   * The ranges of the flag alone, as in Kubernetes 1.32.
+   * Uses only the ranges of the flag, as in Kubernetes 1.32.
    *
    * @param flag such as {@code 10.96.0.0/12}, or one of each family: {@code 10.96.0.0/12,fd00:96::/112}
-   * @throws IllegalArgumentException when a range cannot be read
+   * @throws IllegalArgumentException if a range is malformed
    */
   public static ServiceRanges of(String flag) {
     var ranges = Stream.of(flag.split(",", -1)).map(text -> AddressRange.of(text.strip())).toList();
@@ -41,10 +41,10 @@ public final class ServiceRanges {
   }
 
   /**
-   * With the ranges of ServiceCIDRs.
+   * Adds the ranges of ServiceCIDRs.
    *
-   * @param cached all of them, without a request to the store
-   * @param current all of them, not older than the call
+   * @param cached lists the ServiceCIDRs from the cache
+   * @param current lists the ServiceCIDRs from the store
    */
   public ServiceRanges and(Supplier<List<ServiceCIDR>> cached, Supplier<List<ServiceCIDR>> current) {
     return new ServiceRanges(configured, Optional.of(fresh -> fresh ? current.get() : cached.get()));
@@ -54,7 +54,7 @@ public final class ServiceRanges {
     return serviceCidrs.isPresent();
   }
 
-  /** The ranges of the flag, in canonical form. */
+  /** Returns the ranges of the flag, in canonical form. */
   public List<String> configuredCidrs() {
     return configured.stream().map(range -> range.network().toString()).toList();
   }
@@ -69,8 +69,8 @@ public final class ServiceRanges {
   }
 
   /**
-   * The ranges of a family that new Services may use, that of the flag first. The flag counts in place of the spec of
-   * the default ServiceCIDR, so a server works before that object is created or updated.
+   * Returns the ranges of a family that new Services may use, the flag's range first. The flag counts in place of the
+   * spec of the default ServiceCIDR, so a server works before that object is created or updated.
    */
   List<AddressRange> ready(IPFamily family, boolean fresh) {
     var ranges = new ArrayList<>(configured);

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Which addresses and node ports a Service needs, and which it has. */
+/** Determines which addresses and node ports a Service needs, and which it has. */
 final class Services {
   static final String NONE = "None";
 
@@ -17,7 +17,7 @@ final class Services {
     return spec.clusterIP().equals(NONE) || spec.clusterIPs().contains(NONE);
   }
 
-  /** Whether it is of a type that has an address within the cluster, or none on purpose. */
+  /** Whether the Service's type has a cluster IP; also true for a headless Service. */
   static boolean wantsAddress(ServiceSpec spec) {
     return spec.type() != ServiceType.EXTERNAL_NAME;
   }
@@ -30,7 +30,7 @@ final class Services {
     return spec.type() == ServiceType.LOAD_BALANCER;
   }
 
-  /** Whether ports that are not given are to be found. */
+  /** Whether node ports that the spec omits are allocated automatically. */
   static boolean findsNodePorts(ServiceSpec spec) {
     return wantsNodePorts(spec) && (!isBalanced(spec) || spec.allocateLoadBalancerNodePorts().orElse(true));
   }
@@ -39,12 +39,12 @@ final class Services {
     return isBalanced(spec) && spec.externalTrafficPolicy() == ServiceExternalTrafficPolicy.LOCAL;
   }
 
-  /** Those that it has taken, or asks for. */
+  /** Returns the cluster IPs that the Service has or requests. */
   static List<String> addresses(ServiceSpec spec) {
     return spec.clusterIPs().isEmpty() && !spec.clusterIP().isEmpty() ? List.of(spec.clusterIP()) : spec.clusterIPs();
   }
 
-  /** All node ports that it has, also the one of health checks. */
+  /** Returns all node ports, including the health check port. */
   static Set<Integer> nodePorts(ServiceSpec spec) {
     var taken = new TreeSet<Integer>();
     spec.ports().forEach(port -> taken.add(port.nodePort()));

@@ -8,7 +8,7 @@ final class TakenException extends Exception {
     super(message, null, false, false);
   }
 
-  /** Never null, other than a Throwable's. */
+  /** Returns the message, which is never null. */
   String text() {
     return String.valueOf(getMessage());
   }

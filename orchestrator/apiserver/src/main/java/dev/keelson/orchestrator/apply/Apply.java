@@ -13,7 +13,7 @@ import dev.keelson.orchestrator.schema.StructShape;
 import dev.keelson.orchestrator.value.Trees;
 import java.util.Optional;
 
-/** Executes one server-side apply. */
+/** Executes one server-side apply, on the request's thread. */
 final class Apply {
   /** Owns the fields that an object had before managers were tracked (apimachinery's skipNonApplied). */
   private static final String BEFORE_FIRST_APPLY = "before-first-apply";
@@ -63,7 +63,7 @@ final class Apply {
     return object.deepCopy();
   }
 
-  /** The time is that of the last apply which changed the object; before 1.34, or what the manager owns. */
+  /** Updates the entry's time if the apply changed the object or, before 1.34, the manager's fields. */
   private void stamp(ManagerFields last, FieldSet claimed, boolean changed, Release release) {
     var same = !changed && (release.atLeast(Release.V1_34)
         || (claimed.equals(last.fields()) && last.apiVersion().equals(writer.apiVersion())));

@@ -31,7 +31,7 @@ final class ApplyRestrictions {
     }
   }
 
-  /** As Go prints it: {@code apps/v1, Kind=Deployment}; {@code /v1, Kind=Pod}. */
+  /** Formats like Go: {@code apps/v1, Kind=Deployment}; {@code /v1, Kind=Pod}. */
   private static String groupVersionKind(String apiVersion, String kind) {
     return (apiVersion.contains("/") ? apiVersion : "/" + apiVersion) + ", Kind=" + kind;
   }

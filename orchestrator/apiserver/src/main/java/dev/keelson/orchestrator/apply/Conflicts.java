@@ -13,7 +13,7 @@ import java.util.Map;
 /**
  * Fields that an applier wants to change although others manage them.
  *
- * @param byOwner in the order of messages
+ * @param byOwner the conflicting fields of each manager, in the order in which the error lists them
  */
 record Conflicts(Map<FieldManager, FieldSet> byOwner) {
   boolean isEmpty() {
@@ -24,7 +24,7 @@ record Conflicts(Map<FieldManager, FieldSet> byOwner) {
     return byOwner.values().stream().reduce(FieldSet.EMPTY, FieldSet::union);
   }
 
-  /** In the words of apimachinery's NewConflictError. */
+  /** Returns the 409 error, worded like apimachinery's NewConflictError. */
   Refusal refusal() {
     var causes = new ArrayList<Cause>();
     byOwner.forEach((manager, fields) -> fields.forEach(path ->

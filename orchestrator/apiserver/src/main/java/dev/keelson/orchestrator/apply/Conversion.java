@@ -5,9 +5,9 @@ import dev.keelson.orchestrator.schema.StructShape;
 import java.util.List;
 import java.util.Optional;
 
-/** Shows an object to managers that wrote it in another version, where the same field may have another path. */
+/** Converts an object for managers that wrote it in another version, where the same field may have another path. */
 public interface Conversion {
-  /** For kinds whose fields have the same paths in all versions. */
+  /** The conversion for kinds whose fields have the same paths in all versions. */
   Conversion NONE = new Conversion() {
     @Override
     public Optional<StructShape> shape(String apiVersion) {
@@ -20,11 +20,11 @@ public interface Conversion {
     }
   };
 
-  /** Empty if the paths of this version count as the writer's: it is the same version, or no longer exists. */
+  /** Returns a version's schema; empty for the writer's own or a removed version, whose paths need no conversion. */
   Optional<StructShape> shape(String apiVersion);
 
   /**
-   * Does not change the objects. May block.
+   * Returns the objects in another version, without changing the arguments. May block.
    *
    * @throws dev.keelson.orchestrator.status.Refusal if the conversion fails
    */

@@ -35,9 +35,9 @@ final class Entries {
   }
 
   /**
-   * An account without claims is no field.
+   * Writes {@code managedFields}, or removes the field if there are no entries.
    *
-   * @param encoded the entries of further managers, which the object then shares
+   * @param encoded the already encoded entries of further managers, which are shared and not copied
    */
   static void put(ObjectNode object, FieldManagers managers, List<ManagedFieldsEntry> encoded) {
     var entries = new ArrayList<>(encoded);
@@ -50,7 +50,7 @@ final class Entries {
     }
   }
 
-  /** As the other object has it. */
+  /** Copies {@code managedFields} from another object. */
   static void keep(ObjectNode object, JsonNode other) {
     var entries = in(other);
     if (!entries.isEmpty()) {
@@ -59,12 +59,12 @@ final class Entries {
     }
   }
 
-  /** A client asks for a new beginning with a list that is empty, or whose one entry is. */
+  /** Whether the client resets managedFields, by sending an empty list or a list with one empty entry. */
   static boolean isReset(ListView<ManagedFieldsEntry> entries) {
     return entries.json().isArray() && (entries.isEmpty() || (entries.size() == 1 && isBlank(entries.get(0).json())));
   }
 
-  /** Empty when anything in them is wrong. */
+  /** Decodes the entries; empty if any is invalid. */
   static Optional<FieldManagers> decode(List<ManagedFieldsEntry> entries) {
     var managers = new FieldManagers();
     for (var entry : entries) {
@@ -82,7 +82,7 @@ final class Entries {
     return Optional.of(managers);
   }
 
-  /** Empty when anything but its fields is wrong. */
+  /** Returns an entry's manager; empty if its apiVersion, fieldsType or operation is invalid. */
   static Optional<FieldManager> manager(ManagedFieldsEntry entry) {
     var apiVersion = entry.apiVersion();
     if (apiVersion.isEmpty() || !entry.fieldsType().equals(FIELDS_TYPE)) {
@@ -92,7 +92,7 @@ final class Entries {
         FieldManager.of(entry.manager(), operation, apiVersion, entry.subresource()));
   }
 
-  /** In the order of Go's struct. */
+  /** Sets the fields in the order of Go's struct. */
   private static ManagedFieldsEntry encode(FieldManager manager, ManagerFields claim) {
     var entry = ManagedFieldsEntry.empty().setManager(manager.name()).setOperation(manager.operation().text())
         .setApiVersion(claim.apiVersion());

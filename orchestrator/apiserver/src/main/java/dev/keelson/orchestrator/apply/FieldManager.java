@@ -6,7 +6,7 @@ import java.util.Comparator;
 /**
  * The identity of a field manager.
  *
- * @param apiVersion empty for appliers: whoever applies in another version is still the same
+ * @param apiVersion empty for an apply, because an applier is the same manager in every version
  */
 record FieldManager(String name, Operation operation, String apiVersion, String subresource) {
   /** The order of conflicts in messages. */
@@ -23,7 +23,7 @@ record FieldManager(String name, Operation operation, String apiVersion, String 
     return new FieldManager(name, operation, operation == Operation.APPLY ? "" : apiVersion, subresource);
   }
 
-  /** As in messages: {@code "probe" with subresource "status" using v1}. */
+  /** Formats the manager for messages: {@code "probe" with subresource "status" using v1}. */
   String shown() {
     return GoQuote.quote(name)
         + (subresource.isEmpty() ? "" : " with subresource " + GoQuote.quote(subresource))

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** The managers of one object's fields. Owned by one request. */
+/** The managers of one object's fields. One request's thread uses an instance. */
 final class FieldManagers {
   /** The manager of merged entries (apimachinery's capManagers). */
   private static final String ANCIENT = "ancient-changes";
@@ -27,7 +27,7 @@ final class FieldManagers {
     return Optional.ofNullable(claims.get(manager));
   }
 
-  /** A claim of nothing ends. */
+  /** Sets a manager's fields, or removes the manager if it has none. */
   void put(FieldManager manager, ManagerFields claim) {
     if (claim.fields().isEmpty()) {
       claims.remove(manager);
@@ -37,9 +37,9 @@ final class FieldManagers {
   }
 
   /**
-   * What others own of the written fields; empty sets are left out.
+   * Returns the written fields that other managers own, by manager.
    *
-   * @param changes by the apiVersion of a manager
+   * @param changes returns the changes as seen in a manager's apiVersion
    */
   Map<FieldManager, FieldSet> contested(FieldManager self, Function<String, Changes> changes) {
     var contested = new LinkedHashMap<FieldManager, FieldSet>();
@@ -86,7 +86,7 @@ final class FieldManagers {
       if (first != null && !first.equals(entry.getKey())) {
         claims.remove(entry.getKey());
         var bucket = new FieldManager(ANCIENT, Operation.UPDATE, claim.apiVersion(), "");
-        // There may be one from before, which is not the first where all have written in the same second.
+        // A merged entry may exist already, and need not sort first if all entries have the same time.
         var known = claims.containsKey(bucket) ? bucket : first;
         var older = Optional.ofNullable(claims.remove(known)).map(ManagerFields::fields).orElse(FieldSet.EMPTY);
         claims.put(bucket, claim.with(claim.fields().union(older)));

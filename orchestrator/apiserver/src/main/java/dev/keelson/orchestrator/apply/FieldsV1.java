@@ -24,7 +24,7 @@ final class FieldsV1 {
 
   private FieldsV1() {}
 
-  /** Something is not the form. */
+  /** The JSON is not valid FieldsV1. */
   static final class Malformed extends Exception {
     private static final long serialVersionUID = 1;
 
@@ -103,12 +103,12 @@ final class FieldsV1 {
     return true;
   }
 
-  /** An element with none below it is there for itself. */
+  /** Whether the element itself is in the set: it has no children, or it has the marker ".". */
   private static boolean isMember(JsonNode fields, FieldSet below) {
     return below.isEmpty() || fields.has(SELF);
   }
 
-  /** Empty for a kind of element that a later version may know. */
+  /** Parses a path element; empty for an unknown prefix, which a later version may define. */
   private static Optional<PathElement> element(String text) throws Malformed {
     if (text.length() < 2 || text.charAt(1) != ':') {
       throw new Malformed("missing colon: " + text);

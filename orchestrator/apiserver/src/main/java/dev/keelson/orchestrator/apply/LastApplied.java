@@ -16,8 +16,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * kubectl's annotation with the last configuration of a client-side apply. It allows switching between client-side and
- * server-side apply without conflicts (apimachinery's lastAppliedManager and lastAppliedUpdater); for kubectl only.
+ * Maintains kubectl's annotation with the last configuration of a client-side apply. It allows switching between
+ * client-side and server-side apply without conflicts (apimachinery's lastAppliedManager and lastAppliedUpdater); for
+ * kubectl only.
  */
 final class LastApplied {
   private static final String ANNOTATION = "kubectl.kubernetes.io/last-applied-configuration";
@@ -41,7 +42,7 @@ final class LastApplied {
         .orElse(false);
   }
 
-  /** What is written as applied is what was applied now, if the object has the annotation. */
+  /** Sets the annotation to the configuration just applied, if the object has the annotation. */
   static void renew(ObjectNode object, ObjectNode desired, Writer writer) {
     if (!writer.name().equals(KUBECTL) || text(object).isEmpty()) {
       return;

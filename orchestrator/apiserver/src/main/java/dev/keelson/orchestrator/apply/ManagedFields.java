@@ -30,8 +30,8 @@ public final class ManagedFields {
   }
 
   /**
-   * After an ordinary write: moves the ownership of changed fields to the writer. Never fails; invalid managedFields
-   * count as none.
+   * Gives the writer ownership of the fields that a write other than an apply has changed. Never fails; invalid
+   * managedFields count as none.
    *
    * @param old empty for a new object; not changed
    * @param object the new object; its managedFields are updated, and may share entries with the old one
@@ -66,7 +66,7 @@ public final class ManagedFields {
    *
    * @param old empty if there is no such object; not changed
    * @param desired the applied configuration: a part of an object of this kind; not changed
-   * @param force takes over fields from their managers
+   * @param force whether to take over conflicting fields from their managers
    * @return the merged object with its new managers; owned by the caller
    * @throws dev.keelson.orchestrator.status.Refusal 409 for conflicts, unless forced; 400 if the configuration contains
    *     managedFields or does not match the schema
@@ -81,7 +81,7 @@ public final class ManagedFields {
     return own.isMissingNode() || !writer.subresource().isEmpty() || Trees.same(own, olds);
   }
 
-  /** The object's own account if it has one that can be read, for clients may edit it; else the old object's. */
+  /** Prefers the request's managedFields if they are valid, because clients may edit them; else the old ones. */
   private static FieldManagers managers(
       ListView<ManagedFieldsEntry> own, List<ManagedFieldsEntry> olds, Writer writer) {
     if (writer.subresource().isEmpty()) {

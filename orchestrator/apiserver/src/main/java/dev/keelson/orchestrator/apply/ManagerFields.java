@@ -5,8 +5,8 @@ import dev.keelson.orchestrator.apply.fieldpath.FieldSet;
 /**
  * The fields of one manager.
  *
- * @param apiVersion in which the paths were written
- * @param time RFC 3339, of the last change; empty when unknown
+ * @param apiVersion the version in which the paths were written
+ * @param time the time of the last change in RFC 3339; empty when unknown
  */
 record ManagerFields(String apiVersion, String time, FieldSet fields) {
   ManagerFields with(FieldSet nowFields) {

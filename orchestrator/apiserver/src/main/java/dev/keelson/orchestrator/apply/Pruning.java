@@ -58,10 +58,10 @@ final class Pruning {
   }
 
   /**
-   * The object without removed fields.
+   * Returns the object without the fields that the applier has dropped.
    *
    * @param last what the applier owned before
-   * @param managers with the applier's new set
+   * @param managers all managers, with the applier's new field set
    */
   static ObjectNode of(
       ObjectNode merged, StructShape shape, Writer writer, ManagerFields last, FieldManagers managers) {
@@ -69,7 +69,7 @@ final class Pruning {
         : new Pruning(new Version(writer.apiVersion(), shape, merged), writer.conversion()).pruned(last, managers);
   }
 
-  /** Removes all that the applier had, in the version that it had used, and puts back what anybody owns now. */
+  /** Removes the applier's former fields, in the version it used then, and restores those that any manager owns. */
   private ObjectNode pruned(ManagerFields last, FieldManagers managers) {
     var former = version(last.apiVersion());
     var before = former.named(last.fields());
@@ -107,7 +107,7 @@ final class Pruning {
         .map(shape -> new Version(apiVersion, shape, convert(own.merged(), apiVersion))).orElse(own);
   }
 
-  /** The fields that an object of another version has in this one. */
+  /** Converts an object to the given version and returns its fields there. */
   private FieldSet fieldsIn(Version version, ObjectNode object) {
     return version.fieldsOf(convert(object, version.apiVersion()));
   }

@@ -14,7 +14,9 @@ public final class ScaleManagers {
   private final String apiVersion;
   private final FieldSet inObject;
 
-  /** @param path of the replicas in the object */
+  /**
+   * @param path the path of the replicas field in the object
+   */
   public ScaleManagers(String apiVersion, List<String> path) {
     this.apiVersion = apiVersion;
     this.inObject = FieldSet.names(path.toArray(String[]::new));
@@ -24,7 +26,7 @@ public final class ScaleManagers {
     return new Writer(name, SCALE_VERSION, "scale", FieldSet.EMPTY);
   }
 
-  /** Changes the scale in place. */
+  /** Copies the managers of the object's replicas into the Scale. */
   public void toScale(JsonNode object, ObjectNode scale) {
     var managers = new FieldManagers();
     of(object).claims().forEach((manager, claim) -> {
@@ -36,8 +38,9 @@ public final class ScaleManagers {
   }
 
   /**
-   * Changes the object in place. As in Kubernetes, a new entry has no time, and an updater that also manages other
-   * fields loses the replicas even if they stay the same: in the Scale's version it counts as another manager.
+   * Copies the managers of the Scale's replicas back into the object. As in Kubernetes, a new entry has no time, and an
+   * updater that also manages other fields loses the replicas even if they stay the same: in the Scale's version it
+   * counts as another manager.
    */
   public void toObject(JsonNode scale, ObjectNode object) {
     var ofScale = of(scale);

@@ -4,7 +4,7 @@ import dev.keelson.orchestrator.apply.fieldpath.FieldSet;
 
 /** Fields that nobody can manage. */
 final class UnmanagedFields {
-  /** The machinery's own (apimachinery's stripMeta). */
+  /** The metadata that the API server itself maintains (apimachinery's stripMeta). */
   static final FieldSet META = FieldSet.names("apiVersion")
       .union(FieldSet.names("kind"))
       .union(FieldSet.names("metadata"))

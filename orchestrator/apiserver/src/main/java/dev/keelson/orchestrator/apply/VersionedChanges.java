@@ -8,7 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The changes of one write, with the paths of any version. Owned by one request. */
+/** The changes of one write, with the paths of any version. One request's thread uses an instance. */
 final class VersionedChanges {
   private final Changes own;
   private final List<ObjectNode> beforeAndAfter;
@@ -22,7 +22,7 @@ final class VersionedChanges {
     this.writer = writer;
   }
 
-  /** Converts the objects at most once for each version, and fails if that does. */
+  /** Returns the changes in a version. Converts at most once for each version, and throws if that fails. */
   Changes in(String apiVersion) {
     var shape = writer.conversion().shape(apiVersion);
     if (shape.isEmpty() || own.isEmpty() || beforeAndAfter.getFirst().isEmpty()) {
@@ -34,7 +34,7 @@ final class VersionedChanges {
     });
   }
 
-  /** For a write that must not fail because of its managers: without a conversion, the paths count as the same. */
+  /** Like {@link #in}, but falls back to the writer's paths, so that a failed conversion does not fail the write. */
   Changes inOrOwn(String apiVersion) {
     try {
       return in(apiVersion);

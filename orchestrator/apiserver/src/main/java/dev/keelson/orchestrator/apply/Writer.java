@@ -6,11 +6,11 @@ import dev.keelson.orchestrator.apply.fieldpath.FieldSet;
  * The client that writes.
  *
  * @param name the request's fieldManager, or its User-Agent up to the first slash
- * @param apiVersion in which they see the object
- * @param subresource through which they write; may be empty
+ * @param apiVersion the version of the request
+ * @param subresource the subresource of the request; may be empty
  * @param ignored the fields that this write cannot change, so that it does not own them either (registry strategies'
  *     GetResetFields)
- * @param conversion from the writer's version to those of other managers
+ * @param conversion converts from the writer's version to those of other managers
  */
 public record Writer(String name, String apiVersion, String subresource, FieldSet ignored, Conversion conversion) {
   /** The manager if the client has no name (apimachinery's buildManagerInfo). */
@@ -24,7 +24,7 @@ public record Writer(String name, String apiVersion, String subresource, FieldSe
     this(name, apiVersion, subresource, ignored, Conversion.NONE);
   }
 
-  /** For a resource whose status is written apart from the rest, and without any metadata. */
+  /** Creates the writer for a resource with a status subresource, through which no metadata can be written. */
   public Writer(String name, String apiVersion, String subresource) {
     this(name, apiVersion, subresource, switch (subresource) {
       case "" -> UnmanagedFields.STATUS;

@@ -8,7 +8,7 @@ import java.util.Map;
 
 /**
  * Maintains the ConfigMap {@code extension-apiserver-authentication}, which tells aggregated servers which certificates
- * to trust. Each API server adds the authority of its own front proxy, so they need not share keys.
+ * to trust. Each API server adds the CA of its own front proxy, so they need not share keys.
  */
 public final class AuthenticationFacts {
   private static final String NAMESPACE = "kube-system";
@@ -16,7 +16,7 @@ public final class AuthenticationFacts {
   private static final String CLIENTS = "client-ca-file";
   private static final String PROXIES = "requestheader-client-ca-file";
 
-  /** Servers that start at once write one after the other, and each of them once. */
+  /** A conflict means that another starting server has written, and each of them writes only once. */
   private static final int TRIES_MAX = 20;
 
   private final ClusterObjects objects;
@@ -25,11 +25,11 @@ public final class AuthenticationFacts {
   private final ProxyHeaders headers;
 
   /**
-   * The data of one server.
+   * Takes the settings of this server.
    *
    * @param clientAuthorities the CA of users' certificates, in PEM
    * @param proxyAuthority the CA of the certificate that this server uses as a client, in PEM
-   * @param headers in which such a client names users
+   * @param headers the headers in which a front proxy names the user
    */
   public AuthenticationFacts(
       ClusterObjects objects, String clientAuthorities, String proxyAuthority, ProxyHeaders headers) {
@@ -39,7 +39,7 @@ public final class AuthenticationFacts {
     this.headers = headers;
   }
 
-  /** Makes the ConfigMap, or adds what is missing in it. Several servers may do so at once. */
+  /** Creates the ConfigMap, or adds what is missing in it. Several servers may do so at once. */
   public void ensure() {
     boolean done = false;
     for (int tried = 0; !done && tried < TRIES_MAX; tried++) {
@@ -47,7 +47,7 @@ public final class AuthenticationFacts {
     }
   }
 
-  /** Says false when another server was faster. */
+  /** Returns false after a conflict with another server. */
   private boolean write() {
     var there = objects.find(ConfigMap.TYPE, NAMESPACE, NAME);
     if (there.isEmpty()) {

@@ -10,7 +10,7 @@ import java.util.function.Consumer;
 public final class Concurrently {
   private Concurrently() {}
 
-  /** Returns when all have ended, and throws the first failure in the order of the items. */
+  /** Runs each item on its own thread and waits for all. Throws the first failure in the order of the items. */
   public static <T> void forEach(Collection<T> items, Consumer<T> work) {
     try (var threads = Threads.executor("bootstrap")) {
       items.stream().map(item -> CompletableFuture.runAsync(() -> work.accept(item), threads)).toList()

@@ -43,10 +43,8 @@ public final class FirstObjects {
   private final int securePort;
 
   /**
-   * For servers that listen alike.
-   *
-   * @param serviceAddress the first one of the range of services, such as {@code 10.96.0.1}
-   * @param securePort on which the servers listen, such as 6443
+   * @param serviceAddress the first address of the service range, such as {@code 10.96.0.1}
+   * @param securePort the port on which all API servers listen, such as 6443
    */
   public FirstObjects(ClusterObjects objects, String serviceAddress, int securePort) {
     this.objects = objects;
@@ -60,7 +58,7 @@ public final class FirstObjects {
   }
 
   /**
-   * As {@link #ensure}, but the server starts also if the address of the Service {@code kubernetes} is taken: only a
+   * Like {@link #ensure}, but the server starts also if the address of the Service {@code kubernetes} is taken: only a
    * running server repairs a leaked address, or lets a user delete what holds it.
    */
   public void ensureAtStart() {
@@ -75,7 +73,7 @@ public final class FirstObjects {
     }
   }
 
-  /** One resource after the other, because objects refer to those of earlier resources. */
+  /** Handles one resource type at a time, because objects refer to those of earlier resources. */
   private int ensureListed() {
     var made = new AtomicInteger();
     var resources = read().valueStream()
@@ -85,12 +83,12 @@ public final class FirstObjects {
     return made.get();
   }
 
-  /** The same for the service {@code kubernetes} alone, which people delete with all services of theirs. */
+  /** Creates the Service {@code kubernetes} if it is missing, as after {@code kubectl delete services --all}. */
   public int ensureService() {
     return ensure("", "services", service());
   }
 
-  /** Makes the service that keeps the address of the cluster's DNS, unless there is one of its name. */
+  /** Creates the Service that reserves the cluster DNS address, unless it exists. */
   public int ensureDns(String address) {
     return ensure("", "services", dns(address));
   }
@@ -98,7 +96,7 @@ public final class FirstObjects {
   private int ensure(String group, String plural, ApiObject desired) {
     var there = objects.find(group, plural, desired.namespace(), desired.name());
     if (there.isPresent() && desired.metadata().annotations().containsKey(AUTO_UPDATE)) {
-      // This serves FlowSchemas too: the spec is replaced as a whole, and theirs is never exempt.
+      // This also works for FlowSchemas: the spec is replaced as a whole, and theirs has no field "exempt".
       updateSpec(group, plural, PriorityLevelConfiguration.of(there.get()),
           PriorityLevelConfiguration.of(desired.json()).editSpec());
     }
@@ -119,7 +117,7 @@ public final class FirstObjects {
     }
   }
 
-  /** The service by which pods find the API; its endpoints are those of {@link ServerEndpoints}. */
+  /** Builds the Service through which pods reach the API; {@link ServerEndpoints} maintains its endpoints. */
   private Service service() {
     var service = service("default", "kubernetes", serviceAddress);
     var labels = service.editMetadata().editLabels();
@@ -130,8 +128,8 @@ public final class FirstObjects {
   }
 
   /**
-   * Keeps the address at which every node answers names by itself. So there are no endpoints, and service proxies leave
-   * the address alone, which they do where a service names another proxy.
+   * Builds the Service that reserves the address at which every node serves DNS locally. It has no endpoints, and its
+   * label {@code service-proxy-name} makes service proxies ignore it.
    */
   private static Service dns(String address) {
     var service = service("kube-system", "kube-dns", address);

@@ -16,16 +16,14 @@ public final class NamespaceNeeds {
   private final String authority;
 
   /**
-   * For one cluster.
-   *
-   * @param authority the certificates that sign those of the servers, in PEM
+   * @param authority the CA certificates of the API servers, in PEM
    */
   public NamespaceNeeds(ClusterObjects objects, String authority) {
     this.objects = objects;
     this.authority = authority;
   }
 
-  /** Makes what is missing in a namespace that exists. */
+  /** Creates the service account and the CA ConfigMap in an existing namespace, if they are missing. */
   public void ensureDefaultAccount(String namespace) {
     var account = ServiceAccount.create();
     account.editMetadata().setNamespace(namespace).setName("default");
@@ -35,7 +33,7 @@ public final class NamespaceNeeds {
 
   private <T extends ApiObject> void ensure(ObjectType<T> type, T object) {
     if (objects.find(type, object.namespace(), object.name()).isEmpty()) {
-      // That another server made it meanwhile is as good.
+      // It does no harm if another server has created it meanwhile.
       objects.create(type, object);
     }
   }

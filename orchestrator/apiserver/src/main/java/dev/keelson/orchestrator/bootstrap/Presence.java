@@ -5,12 +5,12 @@ import java.util.Set;
 
 /** The running API servers, each of which renews an entry in the store. */
 public interface Presence {
-  /** This server lives at the address; forgotten when it is not said again within that time. */
+  /** Registers this server's address. The entry expires unless it is renewed within {@code life}. */
   void announce(String address, Duration life);
 
-  /** This server is about to leave. */
+  /** Removes this server's entry at shutdown. */
   void withdraw(String address);
 
-  /** The addresses of those that live, not older than this call. */
+  /** Reads the addresses of all running servers from the store. */
   Set<String> present();
 }

@@ -26,10 +26,10 @@ public final class ServerEndpoints {
   /** How often a server announces itself. kube-apiserver's 10 s would send pods to a dead server for up to 25 s. */
   public static final Duration ROUND = Duration.ofSeconds(4);
 
-  /** A server that has missed two rounds is gone. */
+  /** A server that has missed two rounds is removed. */
   private static final Duration LIFE = Duration.ofSeconds(9);
 
-  /** Servers write the same, so losing to another means that it is done; and the next round is near. */
+  /** A few are enough: a conflict means that another server wrote the same, and the next round is soon. */
   private static final int ATTEMPTS_MAX = 3;
 
   private final ClusterObjects objects;
@@ -38,10 +38,7 @@ public final class ServerEndpoints {
   private final int securePort;
 
   /**
-   * For one server.
-   *
-   * @param address under which others reach this server
-   * @param securePort on which it listens
+   * @param address the address at which others reach this server
    */
   public ServerEndpoints(ClusterObjects objects, Presence presence, String address, int securePort) {
     this.objects = objects;
@@ -51,9 +48,8 @@ public final class ServerEndpoints {
   }
 
   /**
-   * One round: renews the entry of this server, and updates the endpoints to all running servers. A server that only
-   * listens on loopback has no endpoint, because others cannot reach it, and because endpoints must not contain such
-   * addresses.
+   * Renews the entry of this server, and updates the endpoints to all running servers. A server that only listens on
+   * loopback has no endpoint, because others cannot reach it, and because endpoints must not contain such addresses.
    */
   public void reconcile() {
     if (address.startsWith("127.") || address.equals("::1")) {
@@ -63,7 +59,7 @@ public final class ServerEndpoints {
     write();
   }
 
-  /** This server takes no more requests. Returns whether it was an endpoint, and another server still is. */
+  /** Removes this server from the endpoints. Returns whether it was an endpoint, and another server still is. */
   public boolean leave() {
     var before = presence.present();
     presence.withdraw(address);

@@ -12,7 +12,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Labels a service account's Secret with the day on which its token was last used. A ConfigMap says since when that is
- * done; kube-controller-manager reads both to find unused tokens.
+ * done; kube-controller-manager reads both to find unused tokens. Thread-safe.
  */
 public final class TokenTracking {
   private static final Logger LOG = LoggerFactory.getLogger(TokenTracking.class);
@@ -42,7 +42,7 @@ public final class TokenTracking {
     }
   }
 
-  /** Does not fail, because the request that has the token must go on. */
+  /** Records a use of the Secret's token. Never throws, because the request must proceed. */
   public void used(Secret secret) {
     var today = today();
     var recorded = secret.label(LAST_USED);
@@ -64,7 +64,7 @@ public final class TokenTracking {
     }
   }
 
-  /** Returns false if another write to the Secret came between. */
+  /** Returns false if another write to the Secret conflicted. */
   private boolean label(Secret secret, LocalDate day) {
     var stored = objects.find(Secret.TYPE, secret.namespace(), secret.name());
     if (stored.isEmpty() || !stored.get().uid().equals(secret.uid())) {

@@ -58,7 +58,7 @@ final class Autoscalers {
     return object;
   }
 
-  /** The annotations were decoded as mere text. Clients cannot list autoscalers if one has a value of a wrong type. */
+  /** Type-checks the values from annotations: one of a wrong type would keep clients from listing autoscalers. */
   private static void requireDecodable(HorizontalPodAutoscaler autoscaler) {
     var schema = Schema.load();
     var kind = HorizontalPodAutoscaler.TYPE.kind();
@@ -84,7 +84,7 @@ final class Autoscalers {
       cpu.editResource().setName("cpu").editCurrent().setAverageUtilization(current.getAsInt());
       metrics.add(cpu);
     }
-    // As decoding v2 leaves them, so that a write without a change is recognized.
+    // Normalize as decoding v2 does, so that a write without a change is recognized.
     if (metrics.isEmpty()) {
       status.setNull("currentMetrics");
     }
@@ -136,7 +136,7 @@ final class Autoscalers {
     return type.equals("Resource") && resource.equals("cpu");
   }
 
-  /** Takes an annotation off; what is not JSON is dropped, as upstream drops it. */
+  /** Removes and parses an annotation. Invalid JSON is dropped, as in Kubernetes. */
   private static JsonNode fromAnnotation(ApiObject object, String name) {
     var text = object.metadata().annotations().remove(name);
     if (text == null) {

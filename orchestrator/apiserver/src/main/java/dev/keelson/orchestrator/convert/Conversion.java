@@ -4,8 +4,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.function.UnaryOperator;
 
 /**
- * Converts objects between another version of a kind and the stored one. Both directions change the given tree, except
- * for {@code apiVersion}.
+ * Converts objects between another version of a kind and the stored one. Both directions change the given tree in
+ * place, but leave {@code apiVersion} to the caller.
  */
 public record Conversion(UnaryOperator<ObjectNode> toStored, UnaryOperator<ObjectNode> fromStored) {
   /** The versions differ in their name only. */
@@ -15,6 +15,6 @@ public record Conversion(UnaryOperator<ObjectNode> toStored, UnaryOperator<Objec
   public static final Conversion AUTOSCALER = new Conversion(Autoscalers::toV2, Autoscalers::fromV2);
   public static final Conversion INGRESS = new Conversion(Ingresses::toV1, Ingresses::fromV1);
 
-  /** Of workloads that need no selector. */
+  /** Defaults the selector in the workload versions before apps/v1, where it is optional. */
   public static final Conversion SELECTOR = new Conversion(Selectors::fromTemplate, UnaryOperator.identity());
 }

@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 final class Fields {
   private Fields() {}
 
-  /** Without effect when there is nothing to move. */
+  /** Renames a field if it exists. */
   static void rename(ObjectNode object, String from, String to) {
     var value = object.remove(from);
     if (value != null) {
@@ -15,7 +15,7 @@ final class Fields {
     }
   }
 
-  /** Without effect when there is no such value. */
+  /** Sets a field, unless the value is missing or null. */
   static void put(ObjectNode object, String field, JsonNode value) {
     if (!value.isMissingNode() && !value.isNull()) {
       object.set(field, value);

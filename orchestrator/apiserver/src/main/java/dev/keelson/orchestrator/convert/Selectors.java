@@ -3,7 +3,7 @@ package dev.keelson.orchestrator.convert;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.types.apps.v1.ReplicaSet;
 
-/** Before apps/v1, a workload without a selector selected its template's labels. */
+/** Defaults a workload's selector to its template's labels, as the versions before apps/v1 did. */
 final class Selectors {
   private Selectors() {}
 

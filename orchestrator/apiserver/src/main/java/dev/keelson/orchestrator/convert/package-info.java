@@ -1,7 +1,8 @@
 /**
  * Converts objects between the versions of their kind.
  *
- * <p>Enter at {@link dev.keelson.orchestrator.convert.Conversion}. Functions over trees, without state.
+ * <p>Start at {@link dev.keelson.orchestrator.convert.Conversion}. All are stateless functions over JSON trees, which
+ * run on the caller's thread.
  *
  * <p>Must not know: HTTP, storage.
  */

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** Finds a kind among the built-in and the custom ones: a custom kind may have the name of a built-in one. */
+/** Delegates to the built-in or the custom kinds, because a custom kind may have the name of a built-in one. */
 public record AllKinds(Kinds builtIn, Kinds custom) implements Kinds {
   private Kinds of(Resource resource) {
     return resource.isCustom() ? custom : builtIn;

@@ -24,12 +24,12 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /**
- * Converts custom resources between the versions of their definition. Only the apiVersion changes, unless the
- * definition has a conversion webhook (ConversionReview).
+ * Converts custom resources between the versions of their CRD. Only the apiVersion changes, unless the CRD has a
+ * conversion webhook (ConversionReview).
  */
 public final class Converter {
   private static final Duration LIMIT = Duration.ofSeconds(30);
-  /** What such a server may change of metadata. */
+  /** The metadata fields that a conversion webhook may change. */
   private static final List<String> FREE = List.of(ObjectMeta.LABELS_FIELD, ObjectMeta.ANNOTATIONS_FIELD);
 
   private static final List<Map.Entry<String, Function<ApiObject, String>>> IDENTITY = List.of(
@@ -39,15 +39,17 @@ public final class Converter {
   private final Caller caller;
   private final Supplier<String> ids;
 
-  /** @param ids names for questions, each given once */
+  /**
+   * @param ids generates the UIDs of ConversionReviews
+   */
   public Converter(Caller caller, Supplier<String> ids) {
     this.caller = caller;
     this.ids = ids;
   }
 
   /**
-   * The objects in the version of this resource, in their order, without the fields that this version does not have.
-   * May change those that are given.
+   * Converts objects to the version of a resource, keeping their order, and prunes the fields that this version lacks.
+   * May change the given objects.
    */
   public List<ObjectNode> convert(List<ObjectNode> objects, Resource to) {
     var apiVersion = to.version().toString();
@@ -57,7 +59,7 @@ public final class Converter {
         .mapToObj(i -> wereIn.get(i) ? converted.get(i) : Codec.pruned(converted.get(i), to.shape())).toList();
   }
 
-  /** The same with all fields that the conversion leaves. */
+  /** Converts objects without pruning them. */
   public List<ObjectNode> convert(Custom custom, List<ObjectNode> objects, String apiVersion) {
     if (!custom.isConvertedElsewhere()) {
       objects.forEach(object -> object.put("apiVersion", apiVersion));
@@ -80,7 +82,7 @@ public final class Converter {
         .filter(each -> each.equals("v1") || each.equals("v1beta1")).findFirst().orElse("v1");
     var review = ConversionReview.empty().setKind("ConversionReview").setApiVersion("apiextensions.k8s.io/" + version);
     review.editRequest().setUid(ids.get()).setDesiredAPIVersion(apiVersion).editObjects().addAll(objects);
-    var client = WebhookClientConfig.of(webhook.clientConfig().json()); // that of admission has the same fields
+    var client = WebhookClientConfig.of(webhook.clientConfig().json()); // admission's type has the same fields
     try {
       var response = ConversionReview.of(caller.call(client, review.json(), LIMIT)).response();
       var result = response.result();

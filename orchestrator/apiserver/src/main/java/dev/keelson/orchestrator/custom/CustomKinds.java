@@ -27,12 +27,12 @@ import java.util.WeakHashMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** Custom kinds, as their definitions describe them. */
+/** Defaults and validates custom resources by the schemas of their CRDs. Thread-safe. */
 public final class CustomKinds implements Kinds {
   private static final KindRules<?> RULES = KindRules.NONE.withAnyFinalizers();
   private static final Set<String> STANDARD_FINALIZERS = Set.of("kubernetes", "orphan", "foregroundDeletion");
 
-  /** Forgotten with the definition's version that they were made of, or when memory is short. */
+  /** The compiled checks. An entry is dropped with its CRD version, or when memory is short. */
   private final Map<Custom, SoftReference<ObjectCheck>> checks = Collections.synchronizedMap(new WeakHashMap<>());
   private final Release release;
 
@@ -90,7 +90,7 @@ public final class CustomKinds implements Kinds {
     return errors;
   }
 
-  /** An object may have got its values before the definition had the subresource, and must stay updatable. */
+  /** An object may have got its values before the CRD had the subresource, and must stay updatable. */
   private static List<FieldError> scaleErrors(Resource resource, JsonNode object, JsonNode old) {
     if (!resource.has("scale")) {
       return List.of();

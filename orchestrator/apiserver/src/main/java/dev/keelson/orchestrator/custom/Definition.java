@@ -23,22 +23,22 @@ import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
-/** Reads a CustomResourceDefinition. */
+/** Derives the API resources from a CustomResourceDefinition. */
 public final class Definition {
   public static final String GROUP = "apiextensions.k8s.io";
   public static final String PLURAL = "customresourcedefinitions";
 
-  /** Holds a definition until the objects of its kind are gone. */
+  /** The finalizer that keeps a CRD until all its objects are deleted. */
   public static final String CLEANUP = "customresourcecleanup.apiextensions.k8s.io";
 
   private Definition() {}
 
-  /** Whether its resources can be served, because no other definition has the same names. */
+  /** Whether its resources can be served, because no other CRD has the same names. */
   public static boolean isEstablished(CustomResourceDefinition definition) {
     return definition.status().isTrue("Established");
   }
 
-  /** A resource for each version, also those that are not served; the preferred version first. */
+  /** Returns a resource for each version, served or not, with the preferred version first. */
   public static List<Resource> resources(CustomResourceDefinition definition, Schema schema) {
     var byApiVersion = new HashMap<String, Resource>();
     var resources = definition.spec().versions().stream()
@@ -70,7 +70,7 @@ public final class Definition {
     var groupVersion = new GroupVersion(spec.group(), version.name());
     var custom = new Custom(version, spec.conversion(),
         definition.status().acceptedNames().listKind(), definition.isDeleting(), versions);
-    // Hundreds of definitions may be there for a few objects, and each can have thousands of fields.
+    // Built lazily: there may be hundreds of rarely used CRDs, each with thousands of fields.
     var form = new Remade<>(
         () -> new CustomShapes(schema, groupVersion.toString()).kind(names.kind(), custom.schema().json()));
     var place = new Place(spec.scope().equals("Namespaced"), groupVersion.group() + "/" + names.plural());

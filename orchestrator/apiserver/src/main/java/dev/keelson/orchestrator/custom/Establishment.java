@@ -14,8 +14,8 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
- * Decides which names a definition gets, and whether its resources are served (apiextensions' naming and establishing
- * controllers). A name is available unless another definition of the group has it.
+ * Decides which names a CRD gets, and whether its resources are served (apiextensions' naming and establishing
+ * controllers). A name is available unless another CRD of the group has it.
  */
 public final class Establishment {
   private final CustomResourceDefinition definition;
@@ -43,9 +43,9 @@ public final class Establishment {
   }
 
   /**
-   * The definition with the status that it is to have.
+   * Returns a copy of the CRD with its new status.
    *
-   * @param all definitions, this one among them or not
+   * @param all all CRDs, with or without this one
    */
   public static CustomResourceDefinition of(
       CustomResourceDefinition definition, Collection<CustomResourceDefinition> all, String now) {

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The paths of the scale's values in a custom resource, such as {@code .spec.replicas}. */
+/** Reads and writes a custom resource at the paths of its scale subresource, such as {@code .spec.replicas}. */
 public final class ScalePaths {
   private final CustomResourceSubresourceScale scale;
 
@@ -40,7 +40,7 @@ public final class ScalePaths {
     return scale.specReplicasPath();
   }
 
-  /** The values that a Scale cannot hold. */
+  /** Returns an error for each value that a Scale cannot hold. */
   List<FieldError> errors(JsonNode object) {
     var selector = scale.labelSelectorPath().filter(path -> !at(object, path).isMissingNode())
         .filter(path -> !at(object, path).isTextual()).map(path -> FieldError.invalid(path, "", "must be a string"));
@@ -67,7 +67,7 @@ public final class ScalePaths {
     return at(object, scale.statusReplicasPath()).asLong();
   }
 
-  /** Empty when there is none. */
+  /** Returns the label selector; empty if there is none. */
   public String selector(ObjectNode object) {
     return scale.labelSelectorPath().map(path -> at(object, path).asText("")).orElse("");
   }

@@ -10,8 +10,8 @@ import dev.keelson.orchestrator.schema.StructShape;
 import dev.keelson.orchestrator.types.ApiObject;
 
 /**
- * Adapts a stored custom resource to its definition as it is today: fields that the schema has lost are pruned, and
- * defaults that it has gained are set.
+ * Adapts a stored custom resource to its current CRD: fields that the schema has lost are pruned, and defaults that it
+ * has gained are set.
  */
 public final class StoredForm {
   private StoredForm() {}
@@ -33,7 +33,7 @@ public final class StoredForm {
     return StructuralDefaults.renew(object, resource.custom().orElseThrow().schema()) || pruned;
   }
 
-  /** Not by decoding the object again, which could refuse what an earlier release has stored. */
+  /** Prunes directly, because decoding the object again could reject what an earlier release has stored. */
   private static boolean prune(JsonNode value, Shape shape) {
     boolean pruned = false;
     if (shape instanceof StructShape struct && value instanceof ObjectNode object) {

@@ -10,7 +10,10 @@ import dev.keelson.orchestrator.types.apiextensions.v1.JSONSchemaProps;
 
 /** Sets the schema's defaults for fields that are absent, or null where null is not allowed. */
 public final class StructuralDefaults {
-  /** As many as a request may have. A default is repeated for every item of a list, and may contain lists itself. */
+  /**
+   * The most bytes that defaults may add, equal to the request limit. A default is repeated for every item of a list,
+   * and may contain lists itself.
+   */
   public static final int BYTES_MAX = 3 << 20;
 
   private static final StructShape METADATA = Schema.load().type("meta/v1", "ObjectMeta").orElseThrow();
@@ -35,7 +38,7 @@ public final class StructuralDefaults {
     return defaults.added <= BYTES_MAX;
   }
 
-  /** For a stored object, which stays readable however large the defaults are. Returns whether it has changed. */
+  /** Defaults a stored object, which must stay readable however large the defaults are. Returns whether it changed. */
   static boolean renew(JsonNode value, JSONSchemaProps schema) {
     var defaults = new StructuralDefaults(true);
     defaults.visit(value, schema);
@@ -58,7 +61,7 @@ public final class StructuralDefaults {
     return initial.deepCopy();
   }
 
-  /** Roughly the length of its JSON. */
+  /** Estimates the length of a value's JSON. */
   private static long size(JsonNode value) {
     long size = 4L + (value.isTextual() ? value.textValue().length() : 0);
     for (var member : value.properties()) {
@@ -72,7 +75,7 @@ public final class StructuralDefaults {
 
   private void members(ObjectNode object, JSONSchemaProps schema) {
     schema.properties().forEach((name, property) -> fill(object, name, property));
-    // A default may have unknown fields there, which decoding prunes from what clients send.
+    // A default may contain unknown metadata fields. Prune them, as decoding does for a client's input.
     if (added > 0 && schema.xKubernetesEmbeddedResource() && object.path("metadata") instanceof ObjectNode metadata) {
       metadata.properties().removeIf(member -> METADATA.position(member.getKey()) < 0);
     }

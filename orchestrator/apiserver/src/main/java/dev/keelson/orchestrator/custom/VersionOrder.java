@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 public final class VersionOrder {
   private static final Pattern KNOWN = Pattern.compile("v([1-9]\\d{0,8})(?:(alpha|beta)([1-9]\\d{0,8}))?");
 
-  /** The preferred one is the smaller. */
+  /** Sorts the preferred version first. */
   public static final Comparator<String> PREFERRED = Comparator.<String>comparingInt(text -> -stability(text))
       .thenComparingInt(text -> -number(text, 1))
       .thenComparingInt(text -> -number(text, 3))

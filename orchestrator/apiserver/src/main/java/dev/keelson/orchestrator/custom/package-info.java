@@ -1,8 +1,9 @@
 /**
- * Custom resources: what their definitions add to the registry, and how their schemas set defaults and validate.
+ * Custom resources: what their CRDs add to the registry, and how their schemas set defaults and validate.
  *
- * <p>Enter at {@link dev.keelson.orchestrator.custom.Definition} and {@link
- * dev.keelson.orchestrator.custom.CustomKinds}. Functions over trees, without state.
+ * <p>Start at {@link dev.keelson.orchestrator.custom.Definition} and
+ * {@link dev.keelson.orchestrator.custom.CustomKinds}. Everything runs on the caller's thread; the only shared state is
+ * a cache of compiled schemas.
  *
  * <p>Must not know: HTTP, storage.
  */

@@ -11,26 +11,31 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The worker "encryption-config" applies changes of the file. After a failure, the configuration in use stays. */
+/**
+ * The worker "encryption-config" polls the EncryptionConfiguration file and applies changes. After a failure, the
+ * previous configuration stays in use.
+ */
 public final class ConfigReload {
   private static final Logger LOG = LoggerFactory.getLogger(ConfigReload.class);
 
   private static final Duration PERIOD = Duration.ofSeconds(10);
-  /** An attempt reads all Secrets. */
+  /** Longer, because each attempt reads all Secrets. */
   private static final Duration PERIOD_AFTER_FAILURE = Duration.ofMinutes(1);
 
   private final Path file;
   private final Encryption encryption;
   private final Consumer<EncryptionConfig> permission;
 
-  /** {@code permission} throws a {@link Refusal} for a configuration that must not be used yet */
+  /**
+   * @param permission throws a {@link Refusal} for a configuration that must not be used yet
+   */
   public ConfigReload(Path file, Encryption encryption, Consumer<EncryptionConfig> permission) {
     this.file = file;
     this.encryption = encryption;
     this.permission = permission;
   }
 
-  /** Closing the result stops it. */
+  /** Starts the worker; closing the result stops it. */
   public AutoCloseable start() {
     var worker = Workers.SYSTEM.named("encryption-config").firstAfter(PERIOD).retryAfter(PERIOD_AFTER_FAILURE)
         .start(() -> reload() ? Next.after(PERIOD) : Next.retry());

@@ -24,8 +24,9 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The encryption of one API server. Until it is given a configuration, it writes plain text, and refuses to read what
- * is encrypted. Any thread.
+ * Encrypts and decrypts the stored objects for one API server. Until it is given a configuration, it writes plain text,
+ * and refuses to read what is encrypted. Thread-safe: changes of the configuration hold this object's lock, while reads
+ * and writes use an immutable snapshot of the providers.
  */
 public final class Encryption implements AutoCloseable {
   private final ObjectStore raw;
@@ -45,7 +46,7 @@ public final class Encryption implements AutoCloseable {
     this.decrypted = new TransformedStore(raw, new Current());
   }
 
-  /** The store as the API server uses it: its objects are plain JSON. */
+  /** Returns a view of the store in which all values are decrypted JSON. */
   public ObjectStore store() {
     return new TransformedStore(decrypted, new ProtobufValues(resources));
   }
@@ -54,7 +55,7 @@ public final class Encryption implements AutoCloseable {
     return current.config();
   }
 
-  /** The keys with which a resource can be read; the first one writes. */
+  /** Returns the prefixes of the keys that can decrypt a resource; the first key also encrypts. */
   public List<Prefix> prefixes(String resource) {
     var now = current;
     return now.config().of(resource).stream().map(spec -> requireNonNull(now.running().get(spec)).prefix()).toList();
@@ -66,7 +67,7 @@ public final class Encryption implements AutoCloseable {
   }
 
   /**
-   * As {@link #use}, unless that would make objects unreadable.
+   * Like {@link #use}, unless that would make objects unreadable.
    *
    * @throws UserError if a key is missing or a new KMS plugin fails; then nothing has changed
    */
@@ -84,12 +85,12 @@ public final class Encryption implements AutoCloseable {
     replace(next);
   }
 
-  /** One sentence if the store has objects for which the configuration lacks the key. Throws the store's refusals. */
+  /** Returns an error message if the configuration lacks the key of a stored object. Store errors are thrown. */
   public Optional<String> missingKey() {
     return KeyCoverage.missing(raw, current);
   }
 
-  /** Whether a configuration has the keys that write now, and decrypts what is stored. Throws the store's refusals. */
+  /** Whether a configuration has the current write keys and decrypts all stored objects. Store errors are thrown. */
   public synchronized boolean isReadableWith(EncryptionConfig config) {
     var next = start(config, current.running());
     try {
@@ -101,7 +102,7 @@ public final class Encryption implements AutoCloseable {
     }
   }
 
-  /** Brings the history of objects to the current keys, in the background. */
+  /** Starts to re-encrypt the history of objects with the current keys, in the background. */
   public synchronized void rewriteHistory() {
     stopRewriting();
     if (!current.config().providers().isEmpty()) {

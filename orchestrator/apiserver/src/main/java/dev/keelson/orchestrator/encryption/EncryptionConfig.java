@@ -13,15 +13,15 @@ import java.util.Map;
  * A valid EncryptionConfiguration.
  *
  * @param source the file, for messages; empty for {@link #NONE}
- * @param providers by resource or wildcard ({@code secrets}, {@code *.apps}, {@code *.}, {@code *.*}). The first one
- *     writes; a provider with several keys has one entry for each
+ * @param providers the providers by resource or wildcard ({@code secrets}, {@code *.apps}, {@code *.}, {@code *.*}).
+ *     The first one writes; a provider with several keys has one entry for each
  */
 public record EncryptionConfig(String source, Map<String, List<Spec>> providers) {
   public static final EncryptionConfig NONE = new EncryptionConfig("", Map.of());
 
   static final String ANY = "*.*";
 
-  /** One way to store values. */
+  /** A provider as the file configures it: identity, a key or a KMS plugin. */
   public sealed interface Spec {}
 
   public record Identity() implements Spec {}
@@ -45,7 +45,7 @@ public record EncryptionConfig(String source, Map<String, List<Spec>> providers)
     AESGCM,
     SECRETBOX;
 
-    /** As in the file and in stored values. */
+    /** Returns the name used in the file and in stored values. */
     @Override
     public String toString() {
       return name().toLowerCase(Locale.ROOT);
@@ -56,7 +56,7 @@ public record EncryptionConfig(String source, Map<String, List<Spec>> providers)
     providers = Map.copyOf(providers);
   }
 
-  /** Errors name the file, the line and the cause, and never quote a key. */
+  /** Reads a file. Errors name the file, the line and the cause, and never quote a key. */
   public static EncryptionConfig read(Path file) throws IOException {
     return parse(TextFile.read(file));
   }
@@ -65,7 +65,7 @@ public record EncryptionConfig(String source, Map<String, List<Spec>> providers)
     return new ConfigReader(new SettingsFile(file)).read();
   }
 
-  /** The providers of a resource such as {@code deployments.apps}; identity if no rule names it. */
+  /** Returns the providers of a resource such as {@code deployments.apps}; identity if no rule names it. */
   public List<Spec> of(String resource) {
     var named = providers.getOrDefault(resource, providers.getOrDefault(groupWildcard(resource), providers.get(ANY)));
     return named == null ? List.of(new Identity()) : named;

@@ -14,7 +14,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.DoubleStream;
 
-/** kube-apiserver's metrics of encryption, with its labels and buckets. Any thread. */
+/** The encryption metrics, with kube-apiserver's names, labels and buckets. Thread-safe. */
 final class EncryptionMetrics {
   private static final List<Double> TRANSFORMATION_BOUNDS = doubling(5e-6, 25);
   private static final List<Double> KMS_BOUNDS = doubling(1e-4, 20);

@@ -3,7 +3,7 @@ package dev.keelson.orchestrator.encryption;
 import dev.keelson.orchestrator.storage.Stored;
 import java.util.Optional;
 
-/** The provider identity: values in plain text. */
+/** The provider {@code identity}, which stores values in plain text. */
 final class IdentityProvider implements Provider {
   @Override
   public Prefix prefix() {

@@ -20,7 +20,7 @@ final class KeyCoverage {
   private static final int SAMPLE_ROWS = 5;
 
   private final Providers providers;
-  /** One damaged value must not stop all servers: a key is wrong only if it decrypts nothing. */
+  /** The keys that have decrypted a value. Only the others count as wrong, so one damaged value stops no server. */
   private final Set<Prefix> working = new HashSet<>();
   private final Map<Prefix, String> failed = new LinkedHashMap<>();
 
@@ -28,7 +28,7 @@ final class KeyCoverage {
     this.providers = providers;
   }
 
-  /** The sentence for the first key that is missing. Throws the store's refusals. */
+  /** Returns the error message for the first missing key. Store errors are thrown. */
   static Optional<String> missing(ObjectStore store, Providers providers) {
     for (var resource : providers.resources().builtIn()) {
       var coverage = new KeyCoverage(providers);

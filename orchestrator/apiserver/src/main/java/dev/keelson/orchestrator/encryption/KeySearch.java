@@ -12,12 +12,12 @@ import java.util.stream.Stream;
 
 /**
  * Looks for the keys of stored values in configurations that are not in use, such as those of a backup. It calls no KMS
- * plugin: naming the provider is enough. One thread.
+ * plugin: naming the provider is enough. Not thread-safe: the thread that creates an instance uses it for one search.
  */
 public final class KeySearch {
   private final List<Spec> specs;
   private final SecureRandom random = new SecureRandom();
-  /** As in {@link KeyCoverage}, a key is wrong only if it decrypts nothing. */
+  /** The keys that have decrypted a value. One damaged value must not make a key count as missing. */
   private final Set<Prefix> found = new HashSet<>(Set.of(Prefix.PLAIN));
   private final Set<Prefix> seen = new LinkedHashSet<>();
 
@@ -34,12 +34,12 @@ public final class KeySearch {
     }
   }
 
-  /** The first key that a value needs and no configuration has. */
+  /** Returns the first key that a value needs and no configuration has. */
   public Optional<Prefix> missing() {
     return seen.stream().filter(prefix -> !found.contains(prefix)).findFirst();
   }
 
-  /** The plain text of a value; empty if its key is missing, or is in a KMS. */
+  /** Returns the plain text of a value; empty if its key is missing, or is in a KMS. */
   public Optional<byte[]> decrypt(Stored stored) {
     return Prefix.of(stored.value()).equals(Prefix.PLAIN) ? Optional.of(stored.value()) : specs.stream()
         .flatMap(spec -> spec instanceof EncryptionConfig.Key key ? decrypt(key, stored).stream() : Stream.empty())

@@ -29,21 +29,22 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The provider kms, with kube-apiserver's periods. The plugin encrypts one random seed for each of its key IDs; each
- * value has its own key, derived from the seed. So writes never call the plugin, and reads call it once for each seed.
+ * The provider {@code kms} (v2), with kube-apiserver's intervals. The plugin encrypts one random seed for each of its
+ * key IDs; each value has its own key, derived from the seed. So writes never call the plugin, and reads call it once
+ * for each seed.
  *
  * <p>Any thread may use it, and the worker "kms" checks the plugin regularly. The monitor guards {@code health}.
  */
 final class KmsProvider implements Provider, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(KmsProvider.class);
 
-  /** Of a seed, of the random input that is stored with each value, and of the key derived from both. */
+  /** The length of a seed, of the random input stored with each value, and of the key derived from both. */
   private static final int SEED_BYTES = 32;
   private static final Duration POLL_HEALTHY = Duration.ofMinutes(1);
   private static final Duration POLL_FAILING = Duration.ofSeconds(10);
   private static final Duration CHECK_HEALTHY = Duration.ofSeconds(20);
   private static final Duration CHECK_FAILING = Duration.ofSeconds(3);
-  /** Without a confirmation, the plugin's key may have been replaced, so writes stop after this time. */
+  /** Writes stop if the plugin has not confirmed its key ID for this long, because the key may have been replaced. */
   private static final Duration SEED_UNCONFIRMED_MAX = Duration.ofMinutes(3);
   private static final Duration CACHED_MAX = Duration.ofDays(1);
   /** Each start of a server adds a seed. */
@@ -150,7 +151,7 @@ final class KmsProvider implements Provider, AutoCloseable {
     return seed;
   }
 
-  /** Empty if the plugin is healthy. Asks the plugin unless the last result is recent. */
+  /** Returns the plugin's error; empty if it is healthy. Calls the plugin unless the last result is recent. */
   synchronized Optional<String> problem() {
     var last = health;
     if (isWithin(last.checked(), last.problem().isEmpty() ? CHECK_HEALTHY : CHECK_FAILING)) {
@@ -195,7 +196,7 @@ final class KmsProvider implements Provider, AutoCloseable {
         + "); check that it is running";
   }
 
-  /** False too after the clock was set back. */
+  /** Whether less than {@code limit} has passed; false after the clock was set back. */
   private boolean isWithin(Instant since, Duration limit) {
     var now = clock.instant();
     return !now.isBefore(since) && now.minus(limit).isBefore(since);

@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
  * The start of a stored value, which names its provider and key: {@code k8s:enc:aescbc:v1:key1:}.
  *
  * @param provider such as {@code aescbc:v1}; empty for a value in plain text
- * @param name of the key or the KMS provider
+ * @param name the name of the key or the KMS provider
  */
 public record Prefix(String provider, String name) {
   public static final Prefix PLAIN = new Prefix("", "");
@@ -30,7 +30,7 @@ public record Prefix(String provider, String name) {
     return new Prefix("kms:v2", kms.name());
   }
 
-  /** What a value says of itself. A key's name that contains a colon is cut there. */
+  /** Parses the prefix of a stored value. A key name that contains a colon is cut there. */
   public static Prefix of(byte[] value) {
     if (!startsWith(value, START_BYTES)) {
       return PLAIN;
@@ -39,7 +39,7 @@ public record Prefix(String provider, String name) {
     return found.lookingAt() ? new Prefix(found.group(1), found.group(2)) : new Prefix("unknown:v0", "");
   }
 
-  /** The stored object without this prefix; empty if it has another one. */
+  /** Returns the stored object without this prefix; empty if it has another one. */
   Optional<Stored> strip(Stored stored) {
     var value = stored.value();
     if (equals(PLAIN)) {
@@ -54,7 +54,7 @@ public record Prefix(String provider, String name) {
     return equals(PLAIN) ? rest : concat(bytes(), rest);
   }
 
-  /** The label {@code transformer_prefix} of kube-apiserver's metrics. */
+  /** Returns the label {@code transformer_prefix} of kube-apiserver's metrics. */
   String label() {
     return equals(PLAIN) ? "identity" : START + provider + ":" + (provider.startsWith("kms:") ? name + ":" : "");
   }
@@ -71,7 +71,7 @@ public record Prefix(String provider, String name) {
     return value.length >= head.length && Arrays.equals(value, 0, head.length, head, 0, head.length);
   }
 
-  /** For people: {@code aescbc key "key1"}. */
+  /** Returns the form for messages, such as {@code aescbc key "key1"}. */
   @Override
   public String toString() {
     if (equals(PLAIN)) {

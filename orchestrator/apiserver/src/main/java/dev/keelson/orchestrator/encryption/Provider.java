@@ -3,7 +3,7 @@ package dev.keelson.orchestrator.encryption;
 import dev.keelson.orchestrator.storage.Stored;
 import java.util.Optional;
 
-/** Encrypts and decrypts the part of stored values that follows their {@link Prefix}. Any thread. */
+/** Encrypts and decrypts the part of stored values that follows their {@link Prefix}. Thread-safe. */
 interface Provider {
   Prefix prefix();
 

@@ -13,9 +13,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The providers of one configuration: chooses among them for each value. Immutable.
+ * Chooses the provider for each value, according to one configuration. Immutable.
  *
- * @param running one for each provider of the configuration, and identity
+ * @param running an instance of each configured provider, and of identity
  */
 record Providers(
     EncryptionConfig config, Map<Spec, Provider> running, ResourceKeys resources, EncryptionMetrics metrics) {
@@ -83,7 +83,7 @@ record Providers(
     return Optional.empty();
   }
 
-  /** Why {@link #decrypt} has failed, and the remedy. */
+  /** Returns a message that says why {@link #decrypt} has failed, and how to fix it. */
   String explain(String resource, Stored stored) {
     var prefix = Prefix.of(stored.value());
     if (prefix.equals(Prefix.PLAIN)) {

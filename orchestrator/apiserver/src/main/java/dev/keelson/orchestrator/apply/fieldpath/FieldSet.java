@@ -15,7 +15,7 @@ public final class FieldSet {
   private final List<Entry> entries;
 
   /**
-   * What a set holds at and below one element.
+   * The part of a set at and below one element.
    *
    * @param member whether the element itself is in the set
    */
@@ -48,7 +48,7 @@ public final class FieldSet {
     return new FieldSet(entries);
   }
 
-  /** A set of one path. */
+  /** Returns a set with one path. */
   public static FieldSet path(PathElement... path) {
     var set = EMPTY;
     for (var i = path.length - 1; i >= 0; i--) {
@@ -57,7 +57,7 @@ public final class FieldSet {
     return set;
   }
 
-  /** A set of one path through names. */
+  /** Returns a set with one path that consists of field names. */
   public static FieldSet names(String... names) {
     var path = new PathElement[names.length];
     for (var i = 0; i < names.length; i++) {
@@ -66,7 +66,7 @@ public final class FieldSet {
     return path(path);
   }
 
-  /** In order. */
+  /** Returns the top-level entries, sorted. */
   public List<Entry> entries() {
     return entries;
   }
@@ -99,7 +99,7 @@ public final class FieldSet {
         left.with(left.member() && right.member(), left.below().intersection(right.below())));
   }
 
-  /** Without the other's members; what is below them stays. */
+  /** Removes the other set's members, but keeps the paths below them. */
   public FieldSet difference(FieldSet other) {
     if (isEmpty() || other.isEmpty()) {
       return this;
@@ -108,7 +108,7 @@ public final class FieldSet {
         left.with(left.member() && !right.member(), left.below().difference(right.below())));
   }
 
-  /** Without the other's members and all that is below them. */
+  /** Removes the other set's members and all paths below them. */
   public FieldSet without(FieldSet other) {
     if (isEmpty() || other.isEmpty()) {
       return this;
@@ -118,7 +118,7 @@ public final class FieldSet {
         : left.with(left.member(), left.below().without(right.below())));
   }
 
-  /** The members that have none below them. */
+  /** Returns the members that have no children. */
   public FieldSet leaves() {
     var leaves = new ArrayList<Entry>(entries.size());
     for (var entry : entries) {
@@ -127,7 +127,7 @@ public final class FieldSet {
     return new FieldSet(leaves);
   }
 
-  /** Each path; at every level the members first, as Kubernetes lists conflicts. */
+  /** Visits each path, at every level the members first, which is the order in which Kubernetes lists conflicts. */
   public void forEach(Consumer<List<PathElement>> action) {
     forEach(new ArrayList<>(), action);
   }
@@ -165,7 +165,7 @@ public final class FieldSet {
     return new Entry(element, false, EMPTY);
   }
 
-  /** Both lists are in order, so one pass does. An element that one side lacks is empty there. */
+  /** Merges the two sorted lists in one pass. An element that one side lacks counts as empty there. */
   private FieldSet combined(FieldSet other, BinaryOperator<Entry> how) {
     var result = new ArrayList<Entry>(Math.max(entries.size(), other.entries.size()));
     var i = 0;

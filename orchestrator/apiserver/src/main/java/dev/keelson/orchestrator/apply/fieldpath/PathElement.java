@@ -7,10 +7,10 @@ import java.util.stream.Collectors;
 
 /** One element of a path into an object (structured-merge-diff's fieldpath.PathElement). */
 public sealed interface PathElement extends Comparable<PathElement> {
-  /** As in {@code fieldsV1}. */
+  /** Returns the form used in {@code fieldsV1}. */
   String encoded();
 
-  /** As in messages. */
+  /** Returns the form used in messages. */
   String shown();
 
   /** A field of a struct, or a key of a map. */
@@ -29,7 +29,7 @@ public sealed interface PathElement extends Comparable<PathElement> {
   /**
    * An item of a list, found by its key fields.
    *
-   * @param fields by name; only those that the item has
+   * @param fields the key fields that the item has, sorted by name
    */
   record Key(List<KeyField> fields) implements PathElement {
     public Key {
@@ -66,7 +66,7 @@ public sealed interface PathElement extends Comparable<PathElement> {
     }
   }
 
-  /** An item of a list, by its place. Nothing here makes them, but accounts may hold them. */
+  /** An item of a list, by index. Keelson never creates these, but managedFields may contain them. */
   record Index(int index) implements PathElement {
     @Override
     public String encoded() {
@@ -79,7 +79,7 @@ public sealed interface PathElement extends Comparable<PathElement> {
     }
   }
 
-  /** Names before keys before values before indices; each by its content. */
+  /** Orders names before keys before values before indices, and each kind by its content. */
   @Override
   default int compareTo(PathElement other) {
     return switch (this) {

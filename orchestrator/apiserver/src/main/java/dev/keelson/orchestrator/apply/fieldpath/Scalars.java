@@ -7,11 +7,11 @@ import dev.keelson.base.JsonEscapes;
 import dev.keelson.orchestrator.codec.Numbers;
 import java.util.List;
 
-/** Values in path elements: a canonical form for numbers, and a total order. */
+/** Normalizes, formats and orders the scalar values in path elements. */
 public final class Scalars {
   private Scalars() {}
 
-  /** Readers make int, long or double of the same number; a set must find it again. */
+  /** Normalizes a number, because parsers may return the same number as an int, a long or a double. */
   public static JsonNode canonical(JsonNode value) {
     if (!value.isNumber() || value.isLong()) {
       return value;
@@ -21,7 +21,6 @@ public final class Scalars {
     return whole ? LongNode.valueOf(value.longValue()) : DoubleNode.valueOf(value.doubleValue());
   }
 
-  /** As JSON. */
   static String text(JsonNode value) {
     if (value.isDouble() && Double.isFinite(value.doubleValue())) {
       return Numbers.text(value.doubleValue()).replaceFirst("e-(\\d)$", "e-0$1");
@@ -29,7 +28,6 @@ public final class Scalars {
     return value.isTextual() ? quoted(value.textValue()) : value.isLong() ? value.asText() : value.toString();
   }
 
-  /** As JSON. */
   public static String quoted(String text) {
     var quoted = new StringBuilder(text.length() + 2);
     JsonEscapes.KUBERNETES.quote(text, quoted);

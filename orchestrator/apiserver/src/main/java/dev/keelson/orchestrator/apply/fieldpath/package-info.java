@@ -1,8 +1,8 @@
 /**
  * Paths to the fields of an object, and sets of them.
  *
- * <p>Enter at {@link dev.keelson.orchestrator.apply.fieldpath.FieldSet}. Reference: sigs.k8s.io/structured-merge-diff,
- * package fieldpath. No state.
+ * <p>Start at {@link dev.keelson.orchestrator.apply.fieldpath.FieldSet}. Reference: sigs.k8s.io/structured-merge-diff,
+ * package fieldpath. Everything is immutable.
  *
  * <p>Must not know: schemas, field managers.
  */

@@ -5,7 +5,7 @@ import dev.keelson.orchestrator.apply.fieldpath.FieldSet;
 /**
  * The differences between an old and a new object.
  *
- * @param written what was added or has another value
+ * @param written the fields that were added or changed
  */
 public record Changes(FieldSet written, FieldSet removed) {
   public boolean isEmpty() {

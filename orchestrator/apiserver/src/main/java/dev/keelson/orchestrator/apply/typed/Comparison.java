@@ -36,7 +36,7 @@ public final class Comparison {
     return new Changes(FieldSet.of(written), FieldSet.of(removed));
   }
 
-  /** What differs inside two values that are both taken apart. */
+  /** Compares the items or members of two non-atomic values. */
   private void inside(JsonNode old, JsonNode now, FieldType type) {
     if (type.isList(old, now)) {
       items(old, now, type);
@@ -66,7 +66,7 @@ public final class Comparison {
     return Trees.isShared(old, now) || (old.isValueNode() && old.equals(now));
   }
 
-  /** Go never lacks some members of an object that is there. */
+  /** Returns a member of an object, or the zero value that Go would have written for it. */
   private static JsonNode in(JsonNode object, String name, FieldType type) {
     return object.isObject() ? type.filled(object.path(name)) : NOTHING;
   }

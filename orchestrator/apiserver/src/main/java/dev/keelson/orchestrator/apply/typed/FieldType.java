@@ -21,7 +21,7 @@ import dev.keelson.orchestrator.schema.StructShape;
  * How a field or item may be managed: its shape, and whether it is atomic.
  *
  * @param atomic whether it is owned as a whole
- * @param always what Go writes when there is nothing; missing when it writes nothing
+ * @param always the zero value that Go serializes for an unset field; missing if Go omits the field
  */
 public record FieldType(Shape shape, boolean atomic, JsonNode always) {
   private static final FieldType ANY = new FieldType(AnyShape.ANY, false, MissingNode.getInstance());
@@ -31,7 +31,7 @@ public record FieldType(Shape shape, boolean atomic, JsonNode always) {
     return new FieldType(shape, isAtomic(shape), MissingNode.getInstance());
   }
 
-  /** Of a member of an object of this place's shape. */
+  /** Returns the type of a member of this struct or map. */
   public FieldType member(String name) {
     return switch (shape) {
       case StructShape struct -> struct.field(name).map(field -> of(field, struct.isCustom())).orElse(ANY);
@@ -40,17 +40,17 @@ public record FieldType(Shape shape, boolean atomic, JsonNode always) {
     };
   }
 
-  /** Of an item of a list of this place's shape. */
+  /** Returns the type of this list's items. */
   public FieldType item() {
     return shape instanceof ListShape list ? of(list.items()) : ANY;
   }
 
-  /** Whether the name is one the shape gives, not one a user chose. */
+  /** Whether the name is a field of the schema rather than a map key. */
   public boolean names(String name) {
     return shape instanceof StructShape struct && struct.field(name).isPresent();
   }
 
-  /** Whether the values can be taken apart into members. Null and nothing go with everything. */
+  /** Whether both values can be compared member by member. Null and missing values fit any type. */
   boolean isMap(JsonNode left, JsonNode right) {
     return switch (shape) {
       case StructShape _, MapShape _ -> !atomic && isObjectOrNothing(left) && isObjectOrNothing(right);
@@ -60,17 +60,17 @@ public record FieldType(Shape shape, boolean atomic, JsonNode always) {
     };
   }
 
-  /** Whether the values can be taken apart into items. */
+  /** Whether both values can be compared item by item. */
   boolean isList(JsonNode left, JsonNode right) {
     return shape instanceof ListShape && !atomic && isArrayOrNothing(left) && isArrayOrNothing(right);
   }
 
-  /** The value, or Go's zero value for a missing one. */
+  /** Returns the value, or Go's zero value for a missing one. */
   JsonNode filled(JsonNode value) {
     return value.isMissingNode() ? always : value;
   }
 
-  /** A field may say of its struct otherwise than the struct says of itself. */
+  /** A field's atomicity overrides that of its struct type. */
   private static FieldType of(Field field, boolean custom) {
     var shape = field.shape();
     if (shape instanceof AnyShape && !custom) {

@@ -11,9 +11,9 @@ import java.util.Map;
 /**
  * A list with the identities of its items, without items that have none.
  *
- * @param elements of the items, in the list's order, doubles too
- * @param items as the list has them
- * @param byElement missing for doubles: they are not merged
+ * @param elements the identities in the list's order, including duplicates
+ * @param items the items in the same order
+ * @param byElement the item of each identity; a missing node for duplicates, which are not merged
  */
 record IdentifiedItems(List<PathElement> elements, List<JsonNode> items, Map<PathElement, JsonNode> byElement) {
   static IdentifiedItems of(JsonNode list, ListShape shape) {

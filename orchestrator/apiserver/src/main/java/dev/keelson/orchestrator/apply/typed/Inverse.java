@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** Takes one change back from an object that may have changed again since: a three-way merge. */
+/** Reverts one change in an object that may have changed again since, by a three-way merge. */
 public final class Inverse {
   private final List<String> conflicts = new ArrayList<>();
 

@@ -19,7 +19,7 @@ import java.util.Optional;
 final class ItemIdentity {
   private ItemIdentity() {}
 
-  /** Empty if the item has no identity. */
+  /** Returns an item's identity, or empty if it has none. */
   static Optional<PathElement> of(ListShape list, JsonNode item) {
     if (!list.keys().isEmpty()) {
       return item.isObject() ? key(list, item) : Optional.empty();
@@ -29,7 +29,7 @@ final class ItemIdentity {
         : Optional.empty();
   }
 
-  /** Why an item has no identity. */
+  /** Explains why an item has no identity. */
   static String fault(ListShape list, JsonNode item) {
     if (list.keys().isEmpty()) {
       return switch (item.getNodeType()) {

@@ -13,7 +13,7 @@ import java.util.Set;
  * live list has; these stay behind the live items that they followed, as far as possible.
  */
 final class ItemMerge {
-  /** No item is this element. */
+  /** A sentinel that equals no item's identity. */
   private static final PathElement NONE = new PathElement.Index(-1);
 
   private final IdentifiedItems live;

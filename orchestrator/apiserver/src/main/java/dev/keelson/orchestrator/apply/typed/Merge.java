@@ -21,7 +21,7 @@ public final class Merge {
     return members(live, desired, FieldType.of(shape));
   }
 
-  /** Missing when both are. */
+  /** Merges two values; the result is missing if both are missing. */
   public static JsonNode value(JsonNode live, JsonNode desired, FieldType type) {
     if (live.isEmpty() && desired.isEmpty()) {
       return desired.isMissingNode() ? live : desired;

@@ -11,11 +11,11 @@ import dev.keelson.orchestrator.schema.Shape;
 import dev.keelson.orchestrator.schema.StructShape;
 import dev.keelson.orchestrator.value.Trees;
 
-/** Removes nulls that a merge or removal has left. They are values in maps, free-form JSON and custom resources. */
+/** Removes nulls that a merge or removal has left. Nulls stay in maps, free-form JSON and custom resources. */
 public final class Nulls {
   private Nulls() {}
 
-  /** Shares what has none. */
+  /** Returns a copy without nulls, which may share parts with the argument. */
   public static ObjectNode dropped(ObjectNode object, Shape shape) {
     if (shape instanceof StructShape struct && struct.isCustom()) {
       var copy = Trees.shallowCopy(object);

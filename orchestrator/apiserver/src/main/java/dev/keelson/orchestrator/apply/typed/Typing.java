@@ -25,7 +25,7 @@ public final class Typing {
     this.custom = custom;
   }
 
-  /** In Kubernetes' words; empty when all is well. */
+  /** Returns the schema violations, worded as in Kubernetes; empty if there are none. */
   public static String errors(JsonNode object, Shape shape) {
     var typing = new Typing(shape instanceof StructShape struct && struct.isCustom());
     typing.check("", object, shape);
@@ -54,7 +54,7 @@ public final class Typing {
       return;
     }
     openLevels += struct.isOpen() ? 1 : 0;
-    // There, Kubernetes accepts undeclared fields, and prunes them afterwards.
+    // In such objects Kubernetes accepts undeclared fields, and prunes them afterwards.
     boolean lenient = struct.isCustom() && (openLevels > 0 || struct.fields().isEmpty());
     for (var member : value.properties()) {
       var inner = path + "." + member.getKey();

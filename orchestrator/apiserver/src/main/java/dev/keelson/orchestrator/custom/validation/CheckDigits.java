@@ -4,7 +4,7 @@ import java.util.function.IntBinaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
-/** The formats of strings that end in a check digit. */
+/** Validates the string formats that end in a check digit. */
 final class CheckDigits {
   /** The prefixes and lengths of the issuers that Kubernetes knows. */
   private static final Pattern CARD = Pattern.compile("(?=.{13}$)4.*|(?=.{14}$)(30[0-5]|36|38).*"
@@ -22,14 +22,14 @@ final class CheckDigits {
     return digits.matches("\\d{13}") && sum(digits, (place, digit) -> place % 2 == 0 ? digit : 3 * digit) % 10 == 0;
   }
 
-  /** By the Luhn algorithm. */
+  /** Checks the issuer prefix and the Luhn checksum. */
   static boolean isCreditCard(String text) {
     var digits = text.replaceAll("\\D", "");
     return CARD.matcher(digits).matches()
         && sum(digits, (place, digit) -> place % 2 == 0 ? digit : 2 * digit % 10 + digit / 5) % 10 == 0;
   }
 
-  /** Places count from the right, and X is 10. */
+  /** Returns the weighted sum of the digits. Places count from the right, and X is 10. */
   private static int sum(String digits, IntBinaryOperator weighted) {
     return IntStream.range(0, digits.length())
         .map(i -> weighted.applyAsInt(digits.length() - 1 - i, Math.min(digits.charAt(i) - '0', 10))).sum();

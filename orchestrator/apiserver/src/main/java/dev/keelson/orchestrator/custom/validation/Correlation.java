@@ -10,7 +10,7 @@ import java.util.HashMap;
 final class Correlation {
   private Correlation() {}
 
-  /** The old item that has the same keys. Items of a list without keys have none. */
+  /** Returns the old item with the same keys; missing if there is none or the list has no keys. */
   static JsonNode counterpart(JsonNode item, JsonNode old, JSONSchemaProps schema) {
     var keys = schema.xKubernetesListMapKeys();
     return keys.isEmpty() ? MissingNode.getInstance() : old.valueStream()

@@ -24,9 +24,9 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Validates what the versions of a CustomResourceDefinition say about their objects: schemas, subresources, columns and
- * selectable fields. Errors that the stored definition has too are not reported, because it may have been stored under
- * more lenient rules and must remain updatable. Owned by one check.
+ * Validates the versions of a CustomResourceDefinition: schemas, subresources, columns and selectable fields. Errors
+ * that the stored CRD has too are not reported, because it may have been stored under more lenient rules and must
+ * remain updatable. One request's thread uses an instance.
  */
 public final class DefinitionCheck {
   private final List<FieldError> errors = new ArrayList<>();
@@ -40,7 +40,7 @@ public final class DefinitionCheck {
     this.release = release;
   }
 
-  /** The old definition is missing on creation. */
+  /** Validates a CRD; {@code old} is absent on creation. */
   public static List<FieldError> errors(
       CustomResourceDefinition definition, CustomResourceDefinition old, Release release) {
     var spec = definition.spec();
@@ -138,7 +138,7 @@ public final class DefinitionCheck {
     return newErrors(path, schema, old, value -> check.on(JSONSchemaPropsField.of(value)));
   }
 
-  /** The errors of a value that the old one would not have in the same place. */
+  /** Returns the errors of a value that the old value does not have as well. */
   private List<FieldError> newErrors(String path, View value, View old, Check<FieldValue> check) {
     var found = new ArrayList<FieldError>();
     check.on(value(path, value, found));
@@ -155,7 +155,9 @@ public final class DefinitionCheck {
     return FieldValue.of(MissingNode.getInstance(), found, release).at(path).with(value.json());
   }
 
-  /** The stored version of the same name. A new version is usually a copy of the storage version. */
+  /**
+   * Returns the stored version of the same name, or else the storage version, from which new ones are usually copied.
+   */
   private CustomResourceDefinitionVersion counterpart(CustomResourceDefinitionVersion version) {
     return oldVersions.find(version.name())
         .or(() -> oldVersions.stream().filter(CustomResourceDefinitionVersion::storage).findFirst())

@@ -20,13 +20,13 @@ final class FieldPaths {
     return walk(path, root, brackets, new StringBuilder());
   }
 
-  /** The path below {@code parent} as a field error names it: {@code spec.labels[a.b]}. */
+  /** Appends a path to {@code parent} in the form of field errors: {@code spec.labels[a.b]}. */
   static String inError(String parent, String path, JSONSchemaProps schema) {
     var steps = new StringBuilder();
     try {
       var _ = walk(path, schema, true, steps);
     } catch (InvalidValue _) {
-      return parent; // of a CRD that was stored before these paths were validated
+      return parent; // the CRD was stored before these paths were validated
     }
     return (parent + (steps.indexOf("[") == 0 ? "." : "") + steps).replaceFirst("^\\.", "");
   }

@@ -22,7 +22,7 @@ final class Formats {
   private static final Pattern LABEL = Pattern.compile("(?!-)[\\d\\p{L}\\p{S}-]{1,63}(?<!-)");
   private static final String ATOMS = "(?!\\.)(?:[^\\p{Cntrl} ()<>\\[\\]:;@\\\\,\".]++\\.?+)++(?<!\\.)";
   private static final String ADDRESS = "(?:" + ATOMS + "|\"[^\"]++\")@(?:" + ATOMS + "|\\[[\\p{XDigit}.:]++])";
-  /** With or without a display name (RFC 5322, 3.4). */
+  /** An email address, with or without a display name (RFC 5322, 3.4). */
   private static final Pattern EMAIL =
       Pattern.compile(" *+(?:" + ADDRESS + "|(?:\"[^\"]*+\")?[^<>@,]*+<" + ADDRESS + ">) *+(?:\\(.*\\))?");
   private static final Pattern DATE_TIME =
@@ -32,7 +32,7 @@ final class Formats {
 
   private Formats() {}
 
-  /** Kubernetes added these in 1.34, and checks them once no server of the cluster can be older. */
+  /** Whether this is a name format. Kubernetes added them in 1.34, and enforces them one release later. */
   static boolean isName(String format, Release release) {
     return release.atLeast(Release.V1_35) && (format.equals("k8s-short-name") || format.equals("k8s-long-name"));
   }

@@ -21,7 +21,7 @@ final class Keywords {
   private Keywords() {}
 
   /**
-   * Where a schema is.
+   * The position of a subschema.
    *
    * @param noDefault why it cannot have a default; empty if it can
    */
@@ -55,7 +55,7 @@ final class Keywords {
         : CaseFormat.LOWER_CAMEL.to(CaseFormat.UPPER_CAMEL, keyword);
   }
 
-  /** Reports the first keyword that makes it pointless to ask whether the schema is structural. */
+  /** Reports the first keyword that makes it pointless to check whether the schema is structural. */
   static void supported(JSONSchemaPropsField root) {
     Subschemas.all(root).flatMap(schema -> unsupported(schema).stream()).findFirst()
         .ifPresent(problem -> root.invalid("", problem));

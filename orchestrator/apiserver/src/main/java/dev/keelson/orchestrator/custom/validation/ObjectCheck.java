@@ -24,7 +24,7 @@ public final class ObjectCheck {
   }
 
   /**
-   * What is wrong; empty when all is well.
+   * Validates an object.
    *
    * @param old missing when the object is new
    */
@@ -32,7 +32,7 @@ public final class ObjectCheck {
     return withRules(form.errors(object, old), object, old);
   }
 
-  /** For a write to the subresource. */
+  /** Validates a write to the status subresource. */
   public List<FieldError> statusErrors(JsonNode object, JsonNode old) {
     return withRules(form.statusErrors(object, old), object, old);
   }

@@ -20,10 +20,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/**
- * The validation rules of a schema ({@code x-kubernetes-validations}): expressions over a value and its old value.
- * Compiled on first use. Any thread.
- */
+/** Evaluates the CEL rules of a schema ({@code x-kubernetes-validations}), compiling each on first use. Thread-safe. */
 public final class ObjectRules {
   private static final String SELF = "self";
   private static final String OLD = "oldSelf";
@@ -33,7 +30,7 @@ public final class ObjectRules {
   private final Release release;
   private final Map<String, Expression> expressions = new ConcurrentHashMap<>();
 
-  /** Made once for all: it takes long. */
+  /** Built lazily and only once, because that is slow. */
   private static final class Shared {
     static final Language LANGUAGE = new Language(Set.of(SELF, OLD));
   }
@@ -51,7 +48,7 @@ public final class ObjectRules {
   }
 
   /**
-   * The rules that are broken.
+   * Returns an error for each rule that the object violates.
    *
    * @param old missing when the object is new
    */
@@ -61,7 +58,7 @@ public final class ObjectRules {
     return errors;
   }
 
-  /** Of the rules for one object. */
+  /** The errors and the remaining cost budget for one object. */
   private record Findings(List<FieldError> errors, Budget budget) {}
 
   private void check(String path, JsonNode value, JsonNode old, JSONSchemaProps schema, Findings findings) {
@@ -90,13 +87,13 @@ public final class ObjectRules {
   private Optional<FieldError> broken(
       String path, JsonNode value, JsonNode before, JSONSchemaProps schema, ValidationRule rule, Budget budget) {
     if (value.isNull()) {
-      return Optional.empty(); // only rules of what is around it can judge that
+      return Optional.empty(); // only the parent's rules can check a null
     }
     var old = before.isNull() ? NOTHING : before;
     try {
       var expression = compiled(rule.rule());
       boolean free = rule.optionalOldSelf().orElse(false);
-      // A rule about the value alone is not held against what was there before the rule.
+      // A transition rule needs an old value. Any other rule is skipped for an unchanged value (ratcheting).
       if (expression.mentions(OLD) ? old.isMissingNode() && !free : Correlation.isUnchanged(value, old, schema)) {
         return Optional.empty();
       }
@@ -141,7 +138,7 @@ public final class ObjectRules {
     return value.isContainerNode() ? FieldError.invalid(field, message) : FieldError.invalid(field, value, message);
   }
 
-  /** What {@code messageExpression} says, if it says anything. */
+  /** Evaluates {@code messageExpression}; empty if it is absent, blank or fails. */
   private Optional<String> spoken(ValidationRule rule, Map<String, Object> variables, Budget budget) {
     var text = rule.messageExpression();
     try {

@@ -20,17 +20,17 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * Checks that the rules in a definition's schema can be compiled, and are not too expensive (apiextensions'
- * validation). Owned by one check.
+ * Checks that the rules in a CRD's schema can be compiled, and are not too expensive (apiextensions' validation). One
+ * request's thread uses an instance.
  */
 final class RuleDefinitions {
-  /** Of a rule, on all values in an object that it applies to. */
+  /** The highest estimated cost of one rule, over all values in an object that it applies to. */
   private static final long RULE_MAX = 10_000_000;
 
-  /** Of all rules of a schema. */
+  /** The highest estimated cost of all rules of a schema. */
   private static final long SCHEMA_MAX = 100_000_000;
 
-  /** So many rules are named when all together cost too much. */
+  /** The number of rules that the error names when the total cost is too high. */
   private static final int NAMED_MAX = 4;
 
   private static final String RULES = JSONSchemaProps.X_KUBERNETES_VALIDATIONS_FIELD;
@@ -49,9 +49,9 @@ final class RuleDefinitions {
   /**
    * A part of a schema.
    *
-   * @param times that its values can be in an object; empty when lists and maps around it have no limits
-   * @param whole whether it is an object of the API, with kind and metadata
-   * @param loose the list around it whose items cannot be compared with earlier ones; may be empty
+   * @param times how often its value can occur in one object; empty if an enclosing list or map is unbounded
+   * @param whole whether it is a complete API object, with kind and metadata
+   * @param loose the path of an enclosing list whose items cannot be matched with old ones; may be empty
    */
   private record Place(String path, Optional<Long> times, boolean whole, String loose) {
     Place inner(String step, JSONSchemaProps schema, Optional<Long> factor, boolean comparable) {
@@ -67,10 +67,10 @@ final class RuleDefinitions {
   }
 
   /**
-   * What is wrong with the rules of a schema that is structural.
+   * Validates the rules of a structural schema.
    *
-   * @param found errors of its keywords; the rules at and above them are not compiled
-   * @param stored expressions that the old definition has
+   * @param found the errors already found in its keywords; the rules at and above them are not compiled
+   * @param stored the expressions of the old CRD
    */
   static List<FieldError> errors(
       String path, JSONSchemaProps schema, List<FieldError> found, List<String> stored, Release release) {

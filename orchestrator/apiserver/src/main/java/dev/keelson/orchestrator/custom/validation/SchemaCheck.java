@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/** Validates values against one schema. Immutable except for cached patterns; any thread. */
+/** Validates values against one schema. Thread-safe. */
 public final class SchemaCheck {
   private final JSONSchemaProps schema;
   private final Texts texts;
@@ -23,8 +23,8 @@ public final class SchemaCheck {
   }
 
   /**
-   * What is wrong with an object; empty when all is well. What an update leaves as it was is not refused: the schema
-   * may have become stricter since, and such objects must still be worked with, and end (KEP-4008, ratcheting).
+   * Validates an object. Values that an update leaves unchanged are accepted, so that objects can still be updated and
+   * deleted after the schema has become stricter (KEP-4008, ratcheting).
    *
    * @param old missing when the object is new
    */
@@ -34,7 +34,7 @@ public final class SchemaCheck {
     return withExtensions(errors("", object, before, schema), object, old);
   }
 
-  /** For a write to the subresource. Kubernetes validates the status alone, so its messages have relative paths. */
+  /** Validates a write to the status. Kubernetes validates the status alone, so its messages have relative paths. */
   List<FieldError> statusErrors(JsonNode object, JsonNode old) {
     var errors = new ArrayList<FieldError>();
     var inner = schema.properties().getOrZero("status");
@@ -54,7 +54,7 @@ public final class SchemaCheck {
     return errors;
   }
 
-  /** Of a default, whose other errors Kubernetes reports only if its embedded resources are valid. */
+  /** Validates a default. As in Kubernetes, other errors are reported only if its embedded resources are valid. */
   List<FieldError> defaultErrors(JsonNode value) {
     var errors = new ArrayList<FieldError>();
     withExtensions(errors, value, MissingNode.getInstance());
@@ -104,7 +104,7 @@ public final class SchemaCheck {
     });
   }
 
-  /** Of an alternative, which is tried on the whole value. */
+  /** Validates a value without ratcheting, as needed for the alternatives of anyOf, oneOf, allOf and not. */
   private List<FieldError> errors(String path, JsonNode value, JSONSchemaProps schema) {
     return errors(path, value, MissingNode.getInstance(), schema);
   }

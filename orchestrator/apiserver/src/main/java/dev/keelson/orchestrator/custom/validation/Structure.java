@@ -106,7 +106,7 @@ final class Structure {
    * Checks the pattern and the combined schemas.
    *
    * @param inAnyOf whether {@code anyOf} may be {@link #INTEGER_OR_STRING}
-   * @param inAllOf whether the {@code anyOf} of the first {@code allOf} may
+   * @param inAllOf whether the {@code anyOf} of the first {@code allOf} may be that
    */
   private static void constraints(JSONSchemaPropsField schema, boolean inAnyOf, boolean inAllOf) {
     pattern(schema.pattern());

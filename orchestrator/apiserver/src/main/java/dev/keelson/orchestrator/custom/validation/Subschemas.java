@@ -20,7 +20,7 @@ public final class Subschemas {
         .filter(schema -> schema.items().isValueNode()).forEach(JSONSchemaProps::removeItems);
   }
 
-  /** The schema of a list's items. Absent if {@code items} is itself a list. */
+  /** Returns the schema of a list's items. Absent if {@code items} is itself a list. */
   public static JSONSchemaProps items(JSONSchemaProps schema) {
     return JSONSchemaProps.of(schema.items());
   }
@@ -29,17 +29,17 @@ public final class Subschemas {
     return JSONSchemaPropsField.of(schema.itemsField());
   }
 
-  /** The schema of a map's values. Absent if {@code additionalProperties} is a boolean. */
+  /** Returns the schema of a map's values. Absent if {@code additionalProperties} is a boolean. */
   public static JSONSchemaProps values(JSONSchemaProps schema) {
     return JSONSchemaProps.of(schema.additionalProperties());
   }
 
-  /** The schema of the property with this name, or else that of the values. */
+  /** Returns the schema of the named property, or else {@code additionalProperties}. */
   static JSONSchemaProps member(JSONSchemaProps schema, String name) {
     return schema.properties().find(name).orElseGet(() -> values(schema));
   }
 
-  /** Those that constrain the same value as the schema itself. */
+  /** Returns the subschemas in allOf, anyOf, oneOf and not. */
   static List<JSONSchemaPropsField> combined(JSONSchemaPropsField schema) {
     var found = new ArrayList<JSONSchemaPropsField>();
     List.of(schema.allOf(), schema.anyOf(), schema.oneOf()).forEach(list -> list.forEach(found::add));
@@ -49,7 +49,7 @@ public final class Subschemas {
     return found;
   }
 
-  /** The direct ones, except for {@code properties}. */
+  /** Returns the direct subschemas, except for {@code properties}. */
   static List<JSONSchemaPropsField> unnamed(JSONSchemaPropsField schema) {
     var found = combined(schema);
     found.add(JSONSchemaPropsField.of(schema.additionalProperties()));
@@ -61,7 +61,7 @@ public final class Subschemas {
     return found;
   }
 
-  /** The schema and those within it at any depth, outer ones first. */
+  /** Returns the schema and its subschemas at any depth, outer ones first. */
   static Stream<JSONSchemaPropsField> all(JSONSchemaPropsField schema) {
     var found = new ArrayList<>(List.of(schema));
     for (int i = 0; i < found.size(); i++) {

@@ -44,7 +44,7 @@ final class Texts {
     }
   }
 
-  /** A pattern that is none matches nothing. */
+  /** An invalid pattern matches nothing. */
   private boolean matches(String pattern, String text) {
     return patterns.computeIfAbsent(pattern, Texts::compiled).filter(known -> known.matcher(text).find()).isPresent();
   }

@@ -7,7 +7,7 @@ import java.util.Optional;
 
 /** Determines the JSON schema type of a value. */
 final class Types {
-  /** Above it, a floating-point number may be a rounded integer. */
+  /** Above this value, a floating-point number may be a rounded integer. */
   private static final double EXACT_MAX = 0x1p53 - 1;
 
   private Types() {}

@@ -10,14 +10,14 @@ import java.util.Set;
 
 /** Finds the formats in a CustomResourceDefinition that Kubernetes does not know, and so does not check. */
 public final class UnrecognizedFormats {
-  /** Without hyphens, which do not matter in the name of a format. */
+  /** The known formats, without hyphens, which do not matter in the name of a format. */
   private static final Set<String> KNOWN = Set.of("bsonobjectid", "uri", "email", "hostname", "ipv4", "ipv6", "cidr",
       "mac", "uuid", "uuid3", "uuid4", "uuid5", "isbn", "isbn10", "isbn13", "creditcard", "ssn", "hexcolor", "rgbcolor",
       "byte", "password", "date", "duration", "datetime");
 
   private UnrecognizedFormats() {}
 
-  /** Each once, and only those that the old definition, which may be missing, does not have. */
+  /** Returns one warning for each unknown format that the old CRD, which may be absent, does not have. */
   public static List<String> warnings(
       CustomResourceDefinition definition, CustomResourceDefinition old, Release release) {
     var formats = in(definition, release);

@@ -5,7 +5,7 @@ import dev.keelson.orchestrator.status.FieldError;
 import java.util.List;
 import java.util.regex.Matcher;
 
-/** Error messages as kube-openapi writes them. */
+/** Builds error messages as kube-openapi writes them. */
 final class Wording {
   /** How Go prints the path of an error that has none. */
   private static final String NOWHERE = "<nil>";
@@ -21,7 +21,7 @@ final class Wording {
         path + " in body must be of type " + type + ": \"" + value + '"');
   }
 
-  /** Of combined schemas, whose errors have no path of their own. */
+  /** Builds the error of anyOf, oneOf, allOf or not, which has no path of its own. */
   static FieldError whole(String path, String rule) {
     return FieldError.invalid(NOWHERE, "", '"' + path + "\" " + rule);
   }
@@ -33,7 +33,7 @@ final class Wording {
         error.body().replaceFirst("\"[^\"]*\"", Matcher.quoteReplacement(value.toString())));
   }
 
-  /** An error of the status, which was validated without the rest of its object. */
+  /** Prefixes an error's path with "status", because the status was validated on its own. */
   static FieldError inStatus(FieldError error) {
     var path = error.path().isEmpty() || error.path().equals(NOWHERE) ? "status" : "status." + error.path();
     return new FieldError(path, error.reason(), error.body());

@@ -1,12 +1,12 @@
 /**
- * Validates custom resources against the schema of their definition, with the messages of Kubernetes' OpenAPI library.
- * Also validates these schemas themselves.
+ * Validates custom resources against the schema of their CRD, with the messages of Kubernetes' OpenAPI library. Also
+ * validates these schemas themselves.
  *
- * <p>Enter at {@link dev.keelson.orchestrator.custom.validation.ObjectCheck} or {@link
- * dev.keelson.orchestrator.custom.validation.DefinitionCheck}. Any thread may validate: only compiled expressions and
- * patterns are kept, in concurrent maps.
+ * <p>Start at {@link dev.keelson.orchestrator.custom.validation.ObjectCheck} or
+ * {@link dev.keelson.orchestrator.custom.validation.DefinitionCheck}. Any thread may validate: only compiled
+ * expressions and patterns are kept, in concurrent maps.
  *
- * <p>Must not know: how a definition is served, HTTP, storage.
+ * <p>Must not know: how a CRD is served, HTTP, storage.
  */
 @NullMarked
 package dev.keelson.orchestrator.custom.validation;
