@@ -44,7 +44,7 @@ public final class Aggregator {
   private final ProxyHeaders names;
   private final RandomGenerator random;
   private final boolean sandboxed;
-  private Identity shown;
+  private Identity clientIdentity;
   private final Map<String, Registration> registrations = new ConcurrentHashMap<>();
 
   /** This is set once, before the server accepts requests. */
@@ -66,7 +66,7 @@ public final class Aggregator {
     this.names = names;
     this.random = random;
     this.sandboxed = sandboxed;
-    this.shown = own.get();
+    this.clientIdentity = own.get();
   }
 
   /**
@@ -89,7 +89,7 @@ public final class Aggregator {
   private void register(String name, APIServiceSpec spec) {
     try {
       registrations.put(name, new Registration(
-          name, spec, new Relay(dialer(spec), sandboxed, this::introduction, names::include), random));
+          name, spec, new Relay(dialer(spec), sandboxed, this::userHeaders, names::include), random));
     } catch (IOException | GeneralSecurityException | IllegalArgumentException unfit) {
       LOG.warn("APIService {} is unavailable because its caBundle is invalid: {}", name, unfit.getMessage());
       registrations.remove(name);
@@ -99,15 +99,15 @@ public final class Aggregator {
   /** Switches to this server's renewed client certificate, if there is one. */
   synchronized void renew() {
     var now = own.get();
-    if (!now.certificate().equals(shown.certificate())) {
-      shown = now;
+    if (!now.certificate().equals(clientIdentity.certificate())) {
+      clientIdentity = now;
       registrations().forEach(each -> register(each.name(), each.spec()));
     }
   }
 
   private ServerDialer dialer(APIServiceSpec spec) throws IOException, GeneralSecurityException {
     var authorities = new String(spec.caBundle(), StandardCharsets.UTF_8);
-    return new ServerDialer(addressPolicy, shown, authorities, spec.insecureSkipTLSVerify()
+    return new ServerDialer(addressPolicy, clientIdentity, authorities, spec.insecureSkipTLSVerify()
         ? Optional.empty() : Optional.of(ServiceAddress.host(Registration.service(spec))));
   }
 
@@ -116,7 +116,7 @@ public final class Aggregator {
   }
 
   /** Returns the headers that identify the user to the aggregated server (request-header authentication). */
-  private List<Header> introduction(User user) {
+  private List<Header> userHeaders(User user) {
     var headers = new ArrayList<Header>();
     headers.add(header(names.users().getFirst(), user.name()));
     if (!user.uid().isEmpty()) {

@@ -54,7 +54,7 @@ public final class Availability implements AutoCloseable {
   private static final Duration ROUND = Duration.ofSeconds(30);
 
   /** The interval while a server is not responding, usually because it is starting. */
-  private static final Duration ROUND_OF_TROUBLE = Duration.ofSeconds(1);
+  private static final Duration RETRY_INTERVAL = Duration.ofSeconds(1);
 
   private final Aggregator aggregator;
   private final Lookup lookup;
@@ -165,7 +165,7 @@ public final class Availability implements AutoCloseable {
 
   private Next round() {
     boolean well = check();
-    return aggregator.registrations().isEmpty() ? Next.idle() : Next.after(well ? ROUND : ROUND_OF_TROUBLE);
+    return aggregator.registrations().isEmpty() ? Next.idle() : Next.after(well ? ROUND : RETRY_INTERVAL);
   }
 
   /** Checks all servers at the same time, so that one that hangs delays no other. Returns whether all are available. */
@@ -201,7 +201,7 @@ public final class Availability implements AutoCloseable {
       return false;
     }
     metrics.checked(registration.name(), condition.available(), condition.reason());
-    say(registration.name(), condition);
+    writeCondition(registration.name(), condition);
     boolean available = isAvailable(registration.version());
     if (available) {
       describe(registration);
@@ -256,7 +256,7 @@ public final class Availability implements AutoCloseable {
     }, Optional.ofNullable(described.get(version))).ifPresent(now -> described.put(version, now));
   }
 
-  private void say(String name, Condition condition) {
+  private void writeCondition(String name, Condition condition) {
     try {
       lookup.change(GROUP, PLURAL, "", name, service -> {
         condition.write(APIService.of(service), clock.instant());

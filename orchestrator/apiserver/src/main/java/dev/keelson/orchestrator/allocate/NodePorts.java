@@ -19,7 +19,7 @@ final class NodePorts {
   static final String KEY = "ranges/servicenodeports";
 
   private static final String ALLOCATED = "provided port is already allocated";
-  private static final int FIRST_STAND_IN = 32_769;
+  private static final int FIRST_PLACEHOLDER = 32_769;
 
   private final Ledger ledger;
   private final PortRange range;
@@ -42,7 +42,7 @@ final class NodePorts {
       return List.of();
     }
     if (mode == Mode.DRY_RUN) {
-      return standIns(requested, service);
+      return placeholders(requested, service);
     }
     var taken = new ArrayList<Integer>();
     if (mode == Mode.CHECK) {
@@ -56,12 +56,12 @@ final class NodePorts {
     return taken;
   }
 
-  private List<Integer> standIns(List<RequestedPort> requested, String service) {
+  private List<Integer> placeholders(List<RequestedPort> requested, String service) {
     var bitmap = taken();
     var ports = new LinkedHashSet<Integer>();
     long highest = 0;
     for (var desired : requested) {
-      long port = desired.any() ? (ports.isEmpty() ? FIRST_STAND_IN : highest + 1) : desired.port();
+      long port = desired.any() ? (ports.isEmpty() ? FIRST_PLACEHOLDER : highest + 1) : desired.port();
       if (!ports.add((int) port) || (!desired.any() && bitmap.has(desired.port()))) {
         throw refused(desired, service, ALLOCATED);
       }

@@ -25,7 +25,7 @@ public final class Repair {
   private final NodePorts ports;
 
   /** Versions of the address records that the last round found without a service. */
-  private Set<String> lonely = Set.of();
+  private Set<String> orphans = Set.of();
 
   /** How many rounds in a row have found this port without a service. */
   private final Map<Integer, Integer> sightings = new HashMap<>();
@@ -76,9 +76,9 @@ public final class Repair {
       }
       var version = record.metadata().resourceVersion();
       found.add(version);
-      dropped += lonely.contains(version) && addresses.drop(record) ? 1 : 0;
+      dropped += orphans.contains(version) && addresses.drop(record) ? 1 : 0;
     }
-    lonely = found;
+    orphans = found;
     return dropped;
   }
 

@@ -28,7 +28,7 @@ final class Apply {
 
   /** @param old an empty object when there is none */
   Apply(ObjectNode old, ObjectNode desired, StructShape shape, Writer writer, String now) {
-    this.live = withoutAccount(old);
+    this.live = withoutManagedFields(old);
     this.desired = desired;
     this.shape = shape;
     this.writer = writer;
@@ -80,7 +80,7 @@ final class Apply {
     return decoded;
   }
 
-  private static ObjectNode withoutAccount(ObjectNode object) {
+  private static ObjectNode withoutManagedFields(ObjectNode object) {
     var copy = object.deepCopy();
     Entries.remove(copy);
     return copy;

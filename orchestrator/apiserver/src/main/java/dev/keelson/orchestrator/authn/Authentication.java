@@ -49,21 +49,21 @@ public final class Authentication {
     if (byProxy.isPresent()) {
       return byProxy.get().and(Names.AUTHENTICATED);
     }
-    boolean spoilt = false;
+    boolean badCertificate = false;
     try {
       var byCertificate = certificates.authenticate(call.clientCertificates());
       if (byCertificate.isPresent()) {
         return byCertificate.get().and(Names.AUTHENTICATED);
       }
     } catch (BadCredentials bad) {
-      spoilt = true;
+      badCertificate = true;
       LOG.debug("Rejected the client certificate from {}: {}", call.remoteAddress(), bad.why());
     }
     var byToken = byToken(call);
     if (byToken.isPresent()) {
       return byToken.get();
     }
-    if (spoilt || !anonymousPaths.test(call.path())) {
+    if (badCertificate || !anonymousPaths.test(call.path())) {
       throw Refusals.unauthorized();
     }
     return User.ANONYMOUS;

@@ -13,10 +13,10 @@ import org.jspecify.annotations.Nullable;
 final class Difference {
   private final List<CacheEvent> deletions = new ArrayList<>();
   private final List<CacheEvent> writes = new ArrayList<>();
-  private final Moment before;
-  private final Moment after;
+  private final CacheSnapshot before;
+  private final CacheSnapshot after;
 
-  private Difference(Moment before, Moment after) {
+  private Difference(CacheSnapshot before, CacheSnapshot after) {
     this.before = before;
     this.after = after;
   }
@@ -26,7 +26,7 @@ final class Difference {
    * it no longer exists. A client that has received only some of the deletions continues from {@code before}, here or
    * at another server: after any later revision it could miss the others.
    */
-  static List<CacheEvent> of(Moment before, Moment after) {
+  static List<CacheEvent> of(CacheSnapshot before, CacheSnapshot after) {
     var difference = new Difference(before, after);
     difference.walk(before.entries().iterator(), after.entries().iterator());
     difference.writes.sort(Comparator.comparingLong(CacheEvent::revision));

@@ -48,7 +48,7 @@ final class Feed implements AutoCloseable {
   private final boolean lasting;
   private final Present present = new Present();
   private final EventRing ring = new EventRing(this::forgotten);
-  private final Moments moments;
+  private final RecentSnapshots snapshots;
   private final AtomicInteger restores = new AtomicInteger();
   private final Watchers watchers = new Watchers();
   private final AtomicReference<@Nullable StoreWatch> watch = new AtomicReference<>();
@@ -72,7 +72,7 @@ final class Feed implements AutoCloseable {
     this.prefix = prefix;
     this.pages = pages;
     this.time = time;
-    this.moments = new Moments(time);
+    this.snapshots = new RecentSnapshots(time);
     this.cacheTimings = cacheTimings;
     this.lasting = lasting;
     this.worker = Workers.SYSTEM.named("feed").build(this::listAndWatch);
@@ -93,8 +93,8 @@ final class Feed implements AutoCloseable {
     return ring;
   }
 
-  Moments moments() {
-    return moments;
+  RecentSnapshots snapshots() {
+    return snapshots;
   }
 
   /** Returns how often the store was found to have been restored from a backup. */
@@ -163,7 +163,7 @@ final class Feed implements AutoCloseable {
   }
 
   private long revision() {
-    return present.now().map(Moment::revision).orElse(0L);
+    return present.now().map(CacheSnapshot::revision).orElse(0L);
   }
 
   /** After a broken watch: whether the store still has the history that led to the cached state. */
@@ -175,12 +175,12 @@ final class Feed implements AutoCloseable {
   /** Returns false if the revision was compacted before the last page was read. */
   private boolean list() throws InterruptedException {
     var trees = new ArrayList<Object>();
-    Optional<Moment> listed = pages.everything(prefix, entry ->
+    Optional<CacheSnapshot> listed = pages.everything(prefix, entry ->
         entry.parsed().filter(_ -> entry.length() <= Limits.TREE_HELD_BYTES_MAX).ifPresent(trees::add));
     if (listed.isEmpty()) {
       return false;
     }
-    Moment next = listed.get();
+    CacheSnapshot next = listed.get();
     List<CacheEvent> missed = present.now().map(before -> Difference.of(before, next)).orElse(List.of());
     long known = revision();
     // A restore with --bump-revision --mark-compacted shows only in objects that have gone back to older versions.
@@ -212,13 +212,13 @@ final class Feed implements AutoCloseable {
     });
   }
 
-  private void restart(Moment next) {
+  private void restart(CacheSnapshot next) {
     LOG.warn("The store was restored to an earlier state; watchers of {} must list again", prefix);
     contradicted = false;
     pending.clear();
     ring.restart(next.revision());
     present.set(next);
-    moments.clear();
+    snapshots.clear();
     deliveredRevision.set(next.revision());
     int now = restores.incrementAndGet(); // last, so that it also ends the watches that began meanwhile
     watchers.all().filter(watcher -> watcher.isOutdated(now)).forEach(WatcherPosition::close);
@@ -263,9 +263,9 @@ final class Feed implements AutoCloseable {
   }
 
   private void reached(long revision) {
-    Moment now = present.now().orElseThrow();
+    CacheSnapshot now = present.now().orElseThrow();
     if (revision > now.revision()) {
-      present.set(new Moment(revision, now.entries()));
+      present.set(new CacheSnapshot(revision, now.entries()));
       if (pending.isEmpty()) {
         deliveredRevision.set(revision);
       }
@@ -273,7 +273,7 @@ final class Feed implements AutoCloseable {
   }
 
   private void apply(List<StoreChange.Event> changes) {
-    Moment now = present.now().orElseThrow();
+    CacheSnapshot now = present.now().orElseThrow();
     Entries entries = now.entries();
     long revision = now.revision();
     for (int i = 0; i < changes.size(); i++) {
@@ -292,7 +292,7 @@ final class Feed implements AutoCloseable {
       entries = after.isPresent() ? entries.with(after.get()) : entries.without(change.key());
       pending.add(new CacheEvent(revision, isLast ? revision : revision - 1, before, after));
     }
-    present.set(new Moment(revision, entries));
+    present.set(new CacheSnapshot(revision, entries));
   }
 
   private Optional<Entry> after(StoreChange.Event change) {

@@ -28,7 +28,7 @@ final class Freshness {
   }
 
   /** Returns a snapshot for any read point except {@link ReadPoint.Exactly}, which cannot be awaited. */
-  Moment moment(ReadPoint at) {
+  CacheSnapshot snapshot(ReadPoint at) {
     return switch (at) {
       case ReadPoint.Any _ -> any();
       case ReadPoint.Latest _ -> latest();
@@ -39,22 +39,22 @@ final class Freshness {
   }
 
   /** Returns the cached state, however old. */
-  Moment any() {
+  CacheSnapshot any() {
     feed.start();
     return await(0, Limits.FIRST_LIST_MAX).orElseThrow(CacheRefusals::notReady);
   }
 
   /** Returns a snapshot with every write that was acknowledged before this call. */
-  Moment latest() {
-    long cached = feed.present().now().map(Moment::revision).orElse(0L);
+  CacheSnapshot latest() {
+    long cached = feed.present().now().map(CacheSnapshot::revision).orElse(0L);
     long head = store.currentRevision();
     // A cache is ahead only of a store that was restored, until the feed has noticed that.
     return cached > head ? fromStore() : reach(head).orElseGet(this::fromStore);
   }
 
   /** Returns a snapshot at {@code revision} or later. */
-  Moment notBefore(long revision) {
-    Optional<Moment> reached = reach(revision);
+  CacheSnapshot notBefore(long revision) {
+    Optional<CacheSnapshot> reached = reach(revision);
     if (reached.isPresent()) {
       return reached.get();
     }
@@ -65,7 +65,7 @@ final class Freshness {
     return fromStore();
   }
 
-  private Optional<Moment> reach(long revision) {
+  private Optional<CacheSnapshot> reach(long revision) {
     if (any().revision() >= revision) {
       return feed.present().now();
     }
@@ -73,7 +73,7 @@ final class Freshness {
       return await(revision, cacheTimings.progressAgain());
     }
     long attempts = cacheTimings.freshnessMax().dividedBy(cacheTimings.progressAgain());
-    Optional<Moment> reached = Optional.empty();
+    Optional<CacheSnapshot> reached = Optional.empty();
     for (long attempt = 0; attempt < attempts && reached.isEmpty(); attempt++) {
       feed.requestProgress();
       reached = await(revision, cacheTimings.progressAgain());
@@ -82,11 +82,11 @@ final class Freshness {
   }
 
   /** The fallback for etcd versions with unreliable progress notifications, and for a cache that cannot keep up. */
-  private Moment fromStore() {
+  private CacheSnapshot fromStore() {
     return pages.everything(prefix).orElseThrow(CacheRefusals::listTooOld);
   }
 
-  private Optional<Moment> await(long revision, Duration timeout) {
+  private Optional<CacheSnapshot> await(long revision, Duration timeout) {
     try {
       return feed.present().await(revision, timeout);
     } catch (InterruptedException _) {

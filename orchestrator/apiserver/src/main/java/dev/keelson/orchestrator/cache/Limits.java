@@ -42,7 +42,7 @@ final class Limits {
   static final int EVENT_OVERHEAD_BYTES = 400;
 
   /** The snapshots kept for the next pages of lists. Each may retain outdated object versions. */
-  static final int MOMENTS_KEPT_MAX = 4;
+  static final int SNAPSHOTS_KEPT_MAX = 4;
 
   /** The most events that a watcher gets at once; a batch goes out in few writes. */
   static final int BATCH_EVENTS_MAX = 256;

@@ -22,14 +22,14 @@ final class Lists {
   private final StorePages pages;
   private final Feed feed;
   private final Freshness freshness;
-  private final Moments moments;
+  private final RecentSnapshots snapshots;
 
   Lists(ObjectStore store, StorePages pages, Feed feed, Freshness freshness) {
     this.store = store;
     this.pages = pages;
     this.feed = feed;
     this.freshness = freshness;
-    this.moments = feed.moments();
+    this.snapshots = feed.snapshots();
   }
 
   Listing list(ListQuery query, Selection selection) {
@@ -38,10 +38,11 @@ final class Lists {
     }
     return switch (query.at()) {
       case ReadPoint.Exactly(var revision) -> exactly(revision, query.limit(), selection);
-      case ReadPoint.Any any -> page(freshness.moment(any), selection.prefix(), 0, selection);
-      case ReadPoint.Latest latest -> firstPage(freshness.moment(latest), selection.prefix(), query.limit(), selection);
+      case ReadPoint.Any any -> page(freshness.snapshot(any), selection.prefix(), 0, selection);
+      case ReadPoint.Latest latest ->
+          firstPage(freshness.snapshot(latest), selection.prefix(), query.limit(), selection);
       case ReadPoint.NotBefore asked ->
-          firstPage(freshness.moment(asked), selection.prefix(), query.limit(), selection);
+          firstPage(freshness.snapshot(asked), selection.prefix(), query.limit(), selection);
     };
   }
 
@@ -49,7 +50,7 @@ final class Lists {
     if (token.revision() == ContinueToken.INCONSISTENT) {
       return firstPage(freshness.latest(), token.key(), limit, selection);
     }
-    Optional<Moment> kept = moments.find(token.revision());
+    Optional<CacheSnapshot> kept = snapshots.find(token.revision());
     if (kept.isPresent()) {
       return page(kept.get(), token.key(), limit, selection);
     }
@@ -59,7 +60,7 @@ final class Lists {
   }
 
   private Listing exactly(long revision, int limit, Selection selection) {
-    Optional<Moment> kept = moment(revision);
+    Optional<CacheSnapshot> kept = snapshot(revision);
     if (kept.isPresent()) {
       return firstPage(kept.get(), selection.prefix(), limit, selection);
     }
@@ -67,23 +68,23 @@ final class Lists {
     return stored(query, limit, selection).orElseThrow(CacheRefusals::listTooOld);
   }
 
-  private Optional<Moment> moment(long revision) {
-    return feed.present().now().filter(now -> now.revision() == revision).or(() -> moments.find(revision));
+  private Optional<CacheSnapshot> snapshot(long revision) {
+    return feed.present().now().filter(now -> now.revision() == revision).or(() -> snapshots.find(revision));
   }
 
   /** Only a first page keeps the snapshot: if later pages renewed it, a token that is in use would never expire. */
-  private Listing firstPage(Moment moment, String from, int limit, Selection selection) {
-    Listing listing = page(moment, from, limit, selection);
+  private Listing firstPage(CacheSnapshot snapshot, String from, int limit, Selection selection) {
+    Listing listing = page(snapshot, from, limit, selection);
     if (!listing.continueToken().isEmpty()) {
-      moments.keep(moment);
+      snapshots.keep(snapshot);
     }
     return listing;
   }
 
-  private Listing page(Moment moment, String from, int limit, Selection selection) {
-    Iterable<Entry> rest = selection.candidates(moment.entries(), from);
+  private Listing page(CacheSnapshot snapshot, String from, int limit, Selection selection) {
+    Iterable<Entry> rest = selection.candidates(snapshot.entries(), from);
     if (limit == 0) {
-      return Listing.whole(moment.revision(), selection.everything() ? rest : selected(rest, selection));
+      return Listing.whole(snapshot.revision(), selection.everything() ? rest : selected(rest, selection));
     }
     var items = new ArrayList<Entry>();
     for (Entry entry : rest) {
@@ -92,13 +93,13 @@ final class Lists {
       }
       if (items.size() == limit) {
         OptionalLong remaining = selection.everything()
-            ? OptionalLong.of(moment.entries().count(entry.key(), selection.prefix()))
+            ? OptionalLong.of(snapshot.entries().count(entry.key(), selection.prefix()))
             : OptionalLong.empty();
-        return cut(items, moment.revision(), remaining, selection);
+        return cut(items, snapshot.revision(), remaining, selection);
       }
       items.add(entry);
     }
-    return Listing.whole(moment.revision(), items);
+    return Listing.whole(snapshot.revision(), items);
   }
 
   private static Iterable<Entry> selected(Iterable<Entry> all, Selection selection) {

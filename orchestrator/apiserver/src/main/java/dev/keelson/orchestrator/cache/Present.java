@@ -7,20 +7,20 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
-/** The newest {@link Moment}: set by {@link Feed}; any thread may read it or wait for it. */
+/** The newest {@link CacheSnapshot}: set by {@link Feed}; any thread may read it or wait for it. */
 final class Present {
-  private final AtomicReference<Optional<Moment>> moment = new AtomicReference<>(Optional.empty());
+  private final AtomicReference<Optional<CacheSnapshot>> snapshot = new AtomicReference<>(Optional.empty());
   private final ReentrantLock lock = new ReentrantLock();
   private final Condition moved = lock.newCondition();
   private volatile Optional<Refusal> unreadable = Optional.empty();
 
   /** Returns the newest snapshot; empty before the first list. */
-  Optional<Moment> now() {
-    return moment.get();
+  Optional<CacheSnapshot> now() {
+    return snapshot.get();
   }
 
-  void set(Moment next) {
-    moment.set(Optional.of(next));
+  void set(CacheSnapshot next) {
+    snapshot.set(Optional.of(next));
     wake();
   }
 
@@ -40,8 +40,8 @@ final class Present {
   }
 
   /** Waits for a snapshot at {@code revision} or later; empty after the timeout. */
-  Optional<Moment> await(long revision, Duration timeout) throws InterruptedException {
-    Optional<Moment> seen = reached(revision);
+  Optional<CacheSnapshot> await(long revision, Duration timeout) throws InterruptedException {
+    Optional<CacheSnapshot> seen = reached(revision);
     if (seen.isPresent()) {
       return seen;
     }
@@ -62,7 +62,7 @@ final class Present {
     }
   }
 
-  private Optional<Moment> reached(long revision) {
-    return moment.get().filter(now -> now.revision() >= revision);
+  private Optional<CacheSnapshot> reached(long revision) {
+    return snapshot.get().filter(now -> now.revision() >= revision);
   }
 }

@@ -22,19 +22,19 @@ final class QuietTime {
   private static final int REVISIONS_MAX = 10_000;
 
   private final ObjectStore store;
-  private final Moment listed;
+  private final CacheSnapshot listed;
   private final CacheTimings cacheTimings;
   private long since;
   private boolean known;
 
-  private QuietTime(ObjectStore store, Moment listed, CacheTimings cacheTimings) {
+  private QuietTime(ObjectStore store, CacheSnapshot listed, CacheTimings cacheTimings) {
     this.store = store;
     this.listed = listed;
     this.cacheTimings = cacheTimings;
   }
 
   /** Returns the revision of the last change or, if that is unknown, a later one up to the list's revision. */
-  static long before(Moment listed, ObjectStore store, String prefix, CacheTimings cacheTimings)
+  static long before(CacheSnapshot listed, ObjectStore store, String prefix, CacheTimings cacheTimings)
       throws InterruptedException {
     return store.confirmsProgress()
         ? new QuietTime(store, listed, cacheTimings).since(prefix)

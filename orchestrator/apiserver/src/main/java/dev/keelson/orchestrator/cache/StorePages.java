@@ -28,12 +28,12 @@ final class StorePages {
   }
 
   /** Reads all current objects; empty if the revision was compacted between pages, so the caller must retry. */
-  Optional<Moment> everything(String prefix) {
+  Optional<CacheSnapshot> everything(String prefix) {
     return everything(prefix, _ -> { });
   }
 
   /** @param each gets each entry as soon as it is decoded */
-  Optional<Moment> everything(String prefix, Consumer<Entry> each) {
+  Optional<CacheSnapshot> everything(String prefix, Consumer<Entry> each) {
     var entries = new ArrayList<Entry>();
     PageQuery query = PageQuery.first(prefix, Limits.PAGE_ROWS);
     while (true) {
@@ -43,16 +43,16 @@ final class StorePages {
       page.objects().forEach(object -> decoded(object).ifPresent(each.andThen(entries::add)));
       long revision = query.revision() == 0 ? page.revision() : query.revision();
       if (!page.more()) {
-        return Optional.of(new Moment(revision, Entries.of(entries)));
+        return Optional.of(new CacheSnapshot(revision, Entries.of(entries)));
       }
       query = query.after(page).limit(rows(page));
     }
   }
 
   /** Whether the store lacks the snapshot's revision or has other objects at it; false if that was compacted. */
-  boolean contradicts(Moment moment, String prefix) {
-    var known = moment.entries().iterator();
-    var query = new PageQuery(prefix, prefix, Limits.PAGE_ROWS, moment.revision());
+  boolean contradicts(CacheSnapshot snapshot, String prefix) {
+    var known = snapshot.entries().iterator();
+    var query = new PageQuery(prefix, prefix, Limits.PAGE_ROWS, snapshot.revision());
     while (true) {
       PageAnswer answer = store.page(query);
       if (!(answer instanceof PageAnswer.Page page)) {

@@ -100,7 +100,7 @@ public final class WatchCache implements AutoCloseable {
     return switch (query.start()) {
       case WatchQuery.Start.After(var revision) -> after(revision, query, selection, restores);
       case WatchQuery.Start.State(var at, var announced) ->
-          state(freshness.moment(at), announced, query, selection, restores);
+          state(freshness.snapshot(at), announced, query, selection, restores);
     };
   }
 
@@ -151,13 +151,13 @@ public final class WatchCache implements AutoCloseable {
     return checked(revision, new Watch(feed, position, time, query, Collections.emptyIterator(), Optional.empty()));
   }
 
-  private Watch state(Moment moment, boolean announced, WatchQuery query, Selection selection, int restores) {
+  private Watch state(CacheSnapshot snapshot, boolean announced, WatchQuery query, Selection selection, int restores) {
     Optional<WatchItem.Bookmark> end = announced
-        ? Optional.of(new WatchItem.Bookmark(moment.revision(), true))
+        ? Optional.of(new WatchItem.Bookmark(snapshot.revision(), true))
         : Optional.empty();
-    var position = feed.position(selection, moment.revision(), restores);
-    return checked(moment.revision(), new Watch(feed, position, time, query,
-        selection.candidates(moment.entries(), selection.prefix()).iterator(), end));
+    var position = feed.position(selection, snapshot.revision(), restores);
+    return checked(snapshot.revision(), new Watch(feed, position, time, query,
+        selection.candidates(snapshot.entries(), selection.prefix()).iterator(), end));
   }
 
   /** Rejects the watch if the ring no longer has all events after its revision. */

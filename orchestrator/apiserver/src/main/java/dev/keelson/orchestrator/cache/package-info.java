@@ -4,7 +4,7 @@
  *
  * <p>Start at {@link dev.keelson.orchestrator.cache.WatchCache}; {@link dev.keelson.orchestrator.cache.Feed} keeps it
  * up to date. Only the worker of {@code Feed} makes changes; readers use immutable
- * {@link dev.keelson.orchestrator.cache.Moment}s, and watchers read the
+ * {@link dev.keelson.orchestrator.cache.CacheSnapshot}s, and watchers read the
  * {@link dev.keelson.orchestrator.cache.EventRing} at their own pace. The feed and the request threads meet in
  * {@code Present}, {@code EventRing} and {@code WatcherPosition}.
  *

@@ -51,10 +51,10 @@ public final class EndpointWiring {
   private final Deletion deletion;
   private final SubresourceAdmission subresources;
 
-  /** Skips admission, which has already seen the subresource's own object; so does {@code settledDeletion}. */
-  private final Update settledUpdate;
+  /** Skips admission, which has already seen the subresource's own object; so does {@code admittedDeletion}. */
+  private final Update admittedUpdate;
 
-  private final Deletion settledDeletion;
+  private final Deletion admittedDeletion;
 
   /** The components that decode, validate and admit objects. */
   public record Knowledge(
@@ -80,8 +80,8 @@ public final class EndpointWiring {
     this.update = new Update(kinds, ownership, admission, claims, creation);
     this.deletion = new Deletion(admission, claims, clock);
     this.subresources = new SubresourceAdmission(admission);
-    this.settledUpdate = new Update(kinds, ownership, Admission.NONE, claims, creation);
-    this.settledDeletion = new Deletion(Admission.NONE, claims, clock);
+    this.admittedUpdate = new Update(kinds, ownership, Admission.NONE, claims, creation);
+    this.admittedDeletion = new Deletion(Admission.NONE, claims, clock);
   }
 
   public Creation creation() {
@@ -138,14 +138,14 @@ public final class EndpointWiring {
     for (var view : List.of("status", "approval", "ephemeralcontainers", "resize")) {
       endpoints.put(view, Map.of("get", get, "update", put, "patch", patch));
     }
-    var scale = new ScaleEndpoint(codec, shape("autoscaling/v1", "Scale"), settledUpdate, subresources, clock);
+    var scale = new ScaleEndpoint(codec, shape("autoscaling/v1", "Scale"), admittedUpdate, subresources, clock);
     endpoints.put("scale", Map.of("get", scale::get, "update", scale::put, "patch", scale::patch));
     endpoints.put("finalize", Map.of("update", put));
     var binding = new BindingEndpoint(
-        bodies, shape("core/v1", "Binding"), settledUpdate, subresources, clock);
+        bodies, shape("core/v1", "Binding"), admittedUpdate, subresources, clock);
     endpoints.put("binding", Map.of("create", binding));
     endpoints.put("eviction", Map.of("create", new EvictionEndpoint(
-        bodies, shape("policy/v1", "Eviction"), settledDeletion, subresources, lookup, clock)));
+        bodies, shape("policy/v1", "Eviction"), admittedDeletion, subresources, lookup, clock)));
     endpoints.put("token", Map.of("create", new TokenEndpoint(
         bodies, shape("authentication/v1", "TokenRequest"), credentials.issuer(), subresources, lookup, clock)));
     passOn(endpoints);

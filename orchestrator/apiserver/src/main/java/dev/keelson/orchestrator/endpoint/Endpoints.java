@@ -19,7 +19,7 @@ public final class Endpoints {
   private final Catalog catalog;
   private final Map<String, Map<String, Endpoint>> bySubresource;
   private final Map<String, Endpoint> unstored;
-  private final Endpoint questions;
+  private final Endpoint reviews;
 
   /** Looks up the served resources. */
   public interface Catalog {
@@ -38,12 +38,12 @@ public final class Endpoints {
   /**
    * @param bySubresource the endpoints by subresource and verb; "" stands for the resource itself
    * @param unstored the endpoints of resources without stored objects, by plural
-   * @param questions the endpoint for all other unstored resources, which are reviews such as TokenReview
+   * @param reviews the endpoint for all other unstored resources, which are reviews such as TokenReview
    */
   Endpoints(Catalog catalog, Map<String, Map<String, Endpoint>> bySubresource, Map<String, Endpoint> unstored,
-      Endpoint questions) {
+      Endpoint reviews) {
     this.unstored = unstored;
-    this.questions = questions;
+    this.reviews = reviews;
     this.catalog = catalog;
     this.bySubresource = bySubresource;
   }
@@ -68,7 +68,7 @@ public final class Endpoints {
     checkScope(call.info().verb(), target);
     var endpoint = endpoint(call, served, sub);
     boolean stored = served.resource().isStored() || !sub.isEmpty();
-    (stored ? endpoint : unstored.getOrDefault(served.resource().plural(), questions)).answer(call, served);
+    (stored ? endpoint : unstored.getOrDefault(served.resource().plural(), reviews)).answer(call, served);
     return true;
   }
 

@@ -91,14 +91,14 @@ final class EvictionEndpoint implements Endpoint {
   private void evict(Write write, Served served, DeleteRequest options, boolean dry) {
     for (int tried = 1; ; tried++) {
       var pod = Pod.of(served.find(write.subject().namespace(), write.subject().name()));
-      boolean asItIs = goesAsItIs(pod, dry);
+      boolean exempt = exemptOrCharge(pod, dry);
       try {
         var _ = deletion.delete(
-            write, served.objects(), asItIs ? options.ifVersion(pod.metadata().resourceVersion()) : options,
+            write, served.objects(), exempt ? options.ifVersion(pod.metadata().resourceVersion()) : options,
             evicted -> PodEviction.mark(Pod.of(evicted), clock.instant()));
         return;
       } catch (Refusal refusal) {
-        boolean ownPrecondition = asItIs && options.resourceVersion().isEmpty();
+        boolean ownPrecondition = exempt && options.resourceVersion().isEmpty();
         if (!ownPrecondition || refusal.reason() != Reason.CONFLICT || tried == TRIES_MAX) {
           throw refusal;
         }
@@ -107,7 +107,7 @@ final class EvictionEndpoint implements Endpoint {
   }
 
   /** Returns true if the pod's state exempts it from disruption budgets; otherwise charges its budget, if any. */
-  private boolean goesAsItIs(Pod pod, boolean dry) {
+  private boolean exemptOrCharge(Pod pod, boolean dry) {
     if (PodEviction.isFree(pod)) {
       return true;
     }

@@ -35,11 +35,11 @@ public final class ResourceCatalog implements Endpoints.Catalog, Forms, AutoClos
   private final ObjectStore store;
   private final ChangeLog log;
   private final InstantSource clock;
-  private final AtomicReference<Shelf> shelf;
+  private final AtomicReference<Snapshot> snapshot;
 
   /** A snapshot of the served resources. */
-  record Shelf(Registry registry, Map<Resource, Served> served, CountDownLatch replaced) {
-    Shelf(Registry registry, Map<Resource, Served> served) {
+  record Snapshot(Registry registry, Map<Resource, Served> served, CountDownLatch replaced) {
+    Snapshot(Registry registry, Map<Resource, Served> served) {
       this(registry, served, new CountDownLatch(1));
     }
   }
@@ -48,11 +48,12 @@ public final class ResourceCatalog implements Endpoints.Catalog, Forms, AutoClos
     this.store = store;
     this.log = log;
     this.clock = clock;
-    this.shelf = new AtomicReference<>(new ResourceStores(store, log, clock, Optional.empty()).of(registry, Map.of()));
+    this.snapshot =
+        new AtomicReference<>(new ResourceStores(store, log, clock, Optional.empty()).of(registry, Map.of()));
   }
 
   public Registry registry() {
-    return shelf.get().registry();
+    return snapshot.get().registry();
   }
 
   /**
@@ -63,10 +64,10 @@ public final class ResourceCatalog implements Endpoints.Catalog, Forms, AutoClos
    * @param converter converts between their versions
    */
   public void serve(List<Resource> custom, Converter converter) {
-    var before = shelf.get();
+    var before = snapshot.get();
     var now = new ResourceStores(store, log, clock, Optional.of(converter))
         .of(before.registry().withCustom(custom), before.served());
-    shelf.set(now);
+    snapshot.set(now);
     before.replaced().countDown();
     var gone = caches(before);
     gone.removeAll(caches(now));
@@ -77,31 +78,31 @@ public final class ResourceCatalog implements Endpoints.Catalog, Forms, AutoClos
   public void awaitEnding(String group, String plural) {
     var deadline = clock.instant().plus(ENDING_WAIT_MAX);
     try {
-      var now = shelf.get();
+      var now = snapshot.get();
       while (now.registry().stored(group, plural).flatMap(Resource::custom).filter(not(Custom::isEnding)).isPresent()
           && now.replaced().await(Duration.between(clock.instant(), deadline).toMillis(), TimeUnit.MILLISECONDS)) {
-        now = shelf.get();
+        now = snapshot.get();
       }
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
   }
 
-  private static Set<WatchCache> caches(Shelf shelf) {
+  private static Set<WatchCache> caches(Snapshot snapshot) {
     var caches = new HashSet<WatchCache>();
-    shelf.served().values().forEach(each -> caches.add(each.cache()));
+    snapshot.served().values().forEach(each -> caches.add(each.cache()));
     return caches;
   }
 
   @Override
   public Optional<Served> find(ApiCall call) {
-    var now = shelf.get();
+    var now = snapshot.get();
     return now.registry().find(call.target().version(), call.target().resource()).map(now.served()::get);
   }
 
   @Override
   public Optional<Served> stored(String group, String plural) {
-    var now = shelf.get();
+    var now = snapshot.get();
     return now.registry().stored(group, plural).map(now.served()::get);
   }
 
@@ -118,7 +119,7 @@ public final class ResourceCatalog implements Endpoints.Catalog, Forms, AutoClos
 
   @Override
   public ObjectNode convert(ObjectNode object, Resource from, Resource to) {
-    var served = shelf.get().served();
+    var served = snapshot.get().served();
     var there = served.get(from);
     var here = served.get(to);
     if (there == null || here == null) {
@@ -130,6 +131,6 @@ public final class ResourceCatalog implements Endpoints.Catalog, Forms, AutoClos
   /** Ends all watches. */
   @Override
   public void close() {
-    caches(shelf.get()).forEach(WatchCache::close);
+    caches(snapshot.get()).forEach(WatchCache::close);
   }
 }

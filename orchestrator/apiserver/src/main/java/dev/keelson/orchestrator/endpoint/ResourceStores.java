@@ -3,7 +3,7 @@ package dev.keelson.orchestrator.endpoint;
 import dev.keelson.orchestrator.cache.WatchCache;
 import dev.keelson.orchestrator.cache.entry.EntryDecoder;
 import dev.keelson.orchestrator.custom.Converter;
-import dev.keelson.orchestrator.endpoint.ResourceCatalog.Shelf;
+import dev.keelson.orchestrator.endpoint.ResourceCatalog.Snapshot;
 import dev.keelson.orchestrator.endpoint.served.CachedObjects;
 import dev.keelson.orchestrator.endpoint.served.CustomBytes;
 import dev.keelson.orchestrator.endpoint.served.CustomObjects;
@@ -29,7 +29,7 @@ import java.util.Optional;
  */
 record ResourceStores(ObjectStore store, ChangeLog log, InstantSource clock, Optional<Converter> converter) {
   /** Builds the snapshot for a registry. Unchanged resources keep their storage and cache. */
-  Shelf of(Registry registry, Map<Resource, Served> before) {
+  Snapshot of(Registry registry, Map<Resource, Served> before) {
     var served = new HashMap<Resource, Served>();
     registry.stored().forEach(stored -> served.put(stored, kept(before, stored, stored)
         .orElseGet(() -> served(stored, stored))));
@@ -42,7 +42,7 @@ record ResourceStores(ObjectStore store, ChangeLog log, InstantSource clock, Opt
             : other(resource, owner);
       }));
     });
-    return new Shelf(registry, served);
+    return new Snapshot(registry, served);
   }
 
   /** Serves another version of a stored resource from the same storage and cache. */

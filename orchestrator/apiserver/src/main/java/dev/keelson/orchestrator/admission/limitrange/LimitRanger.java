@@ -37,7 +37,7 @@ public final class LimitRanger implements Mutator, Checker {
     if (!claim && !review.creates(Pod.TYPE) && !isResize(review)) {
       return;
     }
-    review.object().filter(object -> !isGoing(review, ApiObject.of(object))).ifPresent(object -> {
+    review.object().filter(object -> !isBeingDeleted(review, ApiObject.of(object))).ifPresent(object -> {
       for (var range : ranges(review)) {
         refuse(review, claim ? LimitBounds.ofClaim(range, PersistentVolumeClaim.of(object))
             : LimitBounds.ofPod(range, Pod.of(object)));
@@ -51,7 +51,7 @@ public final class LimitRanger implements Mutator, Checker {
   }
 
   /** An object that is being deleted must be able to lose its finalizers, even if it violates a LimitRange. */
-  private static boolean isGoing(Review review, ApiObject object) {
+  private static boolean isBeingDeleted(Review review, ApiObject object) {
     return review.operation() == Operation.UPDATE && object.isDeleting();
   }
 

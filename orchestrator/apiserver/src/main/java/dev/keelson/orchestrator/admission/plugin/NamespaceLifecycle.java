@@ -34,13 +34,13 @@ final class NamespaceLifecycle implements Mutator {
       return;
     }
     boolean within = subject.resource().namespaced() && !subject.namespace().isEmpty();
-    if (within && review.operation() != Operation.DELETE && !isQuestion(subject)) {
+    if (within && review.operation() != Operation.DELETE && !isAccessReview(subject)) {
       check(review, subject.namespace());
     }
   }
 
   /** Permissions may be checked for namespaces that do not exist. */
-  private static boolean isQuestion(Review.Subject subject) {
+  private static boolean isAccessReview(Review.Subject subject) {
     return subject.is(LocalSubjectAccessReview.TYPE);
   }
 

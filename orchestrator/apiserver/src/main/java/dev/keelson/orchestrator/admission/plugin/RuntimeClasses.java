@@ -37,8 +37,8 @@ final class RuntimeClasses implements Mutator, Checker {
           throw Refusals.badRequest("invalid resource name \"" + name + "\": " + problems);
         }
         var runtime = runtimeClass(review, name);
-        takeOverhead(review, spec, runtime.overhead().podFixed());
-        takePlace(review, spec, runtime.scheduling());
+        applyOverhead(review, spec, runtime.overhead().podFixed());
+        applyScheduling(review, spec, runtime.scheduling());
       }
     });
   }
@@ -65,7 +65,7 @@ final class RuntimeClasses implements Mutator, Checker {
         .orElseThrow(() -> review.forbidden("pod rejected: RuntimeClass \"" + name + "\" not found"));
   }
 
-  private static void takeOverhead(Review review, PodSpec spec, MapView<Quantity> overhead) {
+  private static void applyOverhead(Review review, PodSpec spec, MapView<Quantity> overhead) {
     boolean given = !spec.overhead().isEmpty();
     if (given && !spec.overhead().texts().equals(overhead.texts())) {
       throw review.forbidden(MISMATCH);
@@ -75,7 +75,7 @@ final class RuntimeClasses implements Mutator, Checker {
     }
   }
 
-  private static void takePlace(Review review, PodSpec spec, Scheduling scheduling) {
+  private static void applyScheduling(Review review, PodSpec spec, Scheduling scheduling) {
     for (var desired : scheduling.nodeSelector().entrySet()) {
       var selector = spec.editNodeSelector();
       var had = selector.get(desired.getKey());

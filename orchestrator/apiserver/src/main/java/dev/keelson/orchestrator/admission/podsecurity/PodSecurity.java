@@ -23,7 +23,7 @@ import java.util.Set;
  */
 public final class PodSecurity implements Checker {
   /** The subresources that cannot change a pod's privileges. */
-  private static final Set<String> OTHER_CONCERNS =
+  private static final Set<String> IGNORED_SUBRESOURCES =
       Set.of("exec", "attach", "binding", "eviction", "log", "portforward", "proxy", "status");
 
   private final Lookup lookup;
@@ -43,8 +43,8 @@ public final class PodSecurity implements Checker {
     }
     var subject = review.subject();
     var qualified = subject.resource().qualified();
-    if (qualified.equals("pods") && !OTHER_CONCERNS.contains(subject.subresource())) {
-      review.object(Pod.TYPE).filter(pod -> isConcern(review, pod)).ifPresent(pod -> checkPod(review, pod));
+    if (qualified.equals("pods") && !IGNORED_SUBRESOURCES.contains(subject.subresource())) {
+      review.object(Pod.TYPE).filter(pod -> needsCheck(review, pod)).ifPresent(pod -> checkPod(review, pod));
     } else if (subject.is(Namespace.TYPE)) {
       labels.check(review);
     } else if (subject.subresource().isEmpty()) {
@@ -98,7 +98,7 @@ public final class PodSecurity implements Checker {
   }
 
   /** Whether the pod needs a check. An update does only if it changes an image or adds a container. */
-  private static boolean isConcern(Review review, Pod pod) {
+  private static boolean needsCheck(Review review, Pod pod) {
     return review.operation() != Operation.UPDATE
         || review.old(Pod.TYPE).filter(old -> images(pod.spec()).equals(images(old.spec()))).isEmpty();
   }

@@ -15,16 +15,16 @@ import org.jspecify.annotations.Nullable;
  */
 final class LazyVariables extends AbstractMap<String, Object> {
   private final Map<String, Expression> expressions;
-  private final Map<String, Object> circumstances;
+  private final Map<String, Object> context;
   private final Budget budget;
   private final Map<Expression, Object> known = new HashMap<>();
 
   /**
-   * @param circumstances all CEL variables, including this map, because a variable may use earlier ones
+   * @param context all CEL variables, including this map, because a variable may use earlier ones
    */
-  LazyVariables(Map<String, Expression> expressions, Map<String, Object> circumstances, Budget budget) {
+  LazyVariables(Map<String, Expression> expressions, Map<String, Object> context, Budget budget) {
     this.expressions = expressions;
-    this.circumstances = circumstances;
+    this.context = context;
     this.budget = budget;
   }
 
@@ -44,7 +44,7 @@ final class LazyVariables extends AbstractMap<String, Object> {
     if (there != null) {
       return there;
     }
-    var value = expression.evaluate(circumstances, budget);
+    var value = expression.evaluate(context, budget);
     known.put(expression, value);
     return value;
   }

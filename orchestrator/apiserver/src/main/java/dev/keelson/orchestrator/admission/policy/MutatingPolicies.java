@@ -85,7 +85,7 @@ public final class MutatingPolicies implements Mutator {
   }
 
   private Optional<Resource> form(Bound bound, Review review) {
-    return bound.policy().interest().of(review, lookup).filter(_ ->
+    return bound.policy().scope().of(review, lookup).filter(_ ->
         MatchScope.ofResources(bound.binding().spec().matchResources()).of(review, lookup).isPresent());
   }
 

@@ -20,7 +20,7 @@ import java.util.Map;
 record MutatingPolicy(
     String name,
     ParamKind paramKind,
-    MatchScope interest,
+    MatchScope scope,
     MatchConditions conditions,
     Map<String, Expression> variables,
     List<CompiledMutation> mutations,

@@ -64,25 +64,25 @@ public final class Policies implements Checker {
     for (var binding : bindings.values()) {
       var policy = policies.get(binding.spec().policyName());
       if (policy != null && MatchScope.ofResources(binding.spec().matchResources()).of(review, lookup).isPresent()) {
-        policy.interest().of(review, lookup)
+        policy.scope().of(review, lookup)
             .ifPresent(form -> check(ConvertedReview.as(form, review, lookup.forms()), policy, binding));
       }
     }
   }
 
   private void check(Review review, Policy policy, ValidatingAdmissionPolicyBinding binding) {
-    var circumstances = EvaluationContext.of(review, authorizer);
+    var context = EvaluationContext.of(review, authorizer);
     var namespace = review.subject().namespace();
     if (!namespace.isEmpty() && review.subject().resource().namespaced()) {
-      circumstances.put("namespaceObject", EvaluationContext.value(lookup.sure("", "namespaces", "", namespace)));
+      context.put("namespaceObject", EvaluationContext.value(lookup.sure("", "namespaces", "", namespace)));
     }
     var parameters = new Parameters(lookup).of(policy.paramKind(), binding.spec().paramRef(), namespace);
     parameters.error().filter(_ -> policy.strict())
-        .ifPresent(why -> answer(review, policy, binding, 0, why, "Invalid"));
+        .ifPresent(why -> applyActions(review, policy, binding, 0, why, "Invalid"));
     for (var each : parameters.found()) {
-      circumstances.put("params", EvaluationContext.value(each));
+      context.put("params", EvaluationContext.value(each));
       var budget = new Budget(Budget.RULES);
-      evaluate(review, policy, binding, policy.with(circumstances, budget), budget);
+      evaluate(review, policy, binding, policy.with(context, budget), budget);
     }
   }
 
@@ -101,7 +101,7 @@ public final class Policies implements Checker {
       var validation = policy.validations().get(i);
       try {
         if (!validation.expression().holds(variables, budget)) {
-          answer(review, policy, binding, i, validation.text(variables, budget), validation.reason());
+          applyActions(review, policy, binding, i, validation.text(variables, budget), validation.reason());
         }
       } catch (Budget.Spent spent) {
         fail(review, policy, binding, i, spent);
@@ -116,11 +116,11 @@ public final class Policies implements Checker {
   private static void fail(
       Review review, Policy policy, ValidatingAdmissionPolicyBinding binding, int index, BadExpression failed) {
     if (policy.strict()) {
-      answer(review, policy, binding, index, failed.text(), "Invalid");
+      applyActions(review, policy, binding, index, failed.text(), "Invalid");
     }
   }
 
-  private static void answer(Review review, Policy policy, ValidatingAdmissionPolicyBinding binding,
+  private static void applyActions(Review review, Policy policy, ValidatingAdmissionPolicyBinding binding,
       int index, String message, String reason) {
     var actions = binding.spec().validationActions();
     if (actions.contains(ValidationAction.AUDIT)) {

@@ -24,7 +24,7 @@ import java.util.Optional;
 record Policy(
     String name,
     ParamKind paramKind,
-    MatchScope interest,
+    MatchScope scope,
     MatchConditions conditions,
     Map<String, Expression> variables,
     List<Check> validations,
@@ -33,9 +33,9 @@ record Policy(
   /** A validation of a policy, with the message for its failure. */
   record Check(Expression expression, Optional<Expression> messageExpression, String message, String reason) {
     static Check of(Validation validation) {
-      var spoken = validation.messageExpression();
+      var messageText = validation.messageExpression();
       return new Check(EvaluationContext.compile(validation.expression()),
-          spoken.isEmpty() ? Optional.empty() : Optional.of(EvaluationContext.compile(spoken)),
+          messageText.isEmpty() ? Optional.empty() : Optional.of(EvaluationContext.compile(messageText)),
           validation.message(), validation.reason().orElse("Invalid"));
     }
 
@@ -72,8 +72,8 @@ record Policy(
   }
 
   /** Returns the CEL variables plus the policy's own, which are evaluated on first use. */
-  Map<String, Object> with(Map<String, Object> circumstances, Budget budget) {
-    var all = new HashMap<>(circumstances);
+  Map<String, Object> with(Map<String, Object> context, Budget budget) {
+    var all = new HashMap<>(context);
     all.put("variables", new LazyVariables(variables, all, budget));
     return all;
   }

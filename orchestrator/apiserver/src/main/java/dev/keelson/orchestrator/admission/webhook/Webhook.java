@@ -63,10 +63,10 @@ record Webhook(
   /** Returns the resource version in which to send the write; empty if the webhook does not apply. */
   Optional<Resource> form(Review review, Lookup lookup, Authorizer authorizer) {
     return interest.of(review, lookup)
-        .filter(form -> isAskedFor(ConvertedReview.as(form, review, lookup.forms()), authorizer));
+        .filter(form -> matchesConditions(ConvertedReview.as(form, review, lookup.forms()), authorizer));
   }
 
-  private boolean isAskedFor(Review review, Authorizer authorizer) {
+  private boolean matchesConditions(Review review, Authorizer authorizer) {
     try {
       return conditions.isEmpty() || conditions.get().hold(EvaluationContext.of(review, authorizer));
     } catch (BadExpression failed) {
@@ -88,13 +88,13 @@ record Webhook(
     if (review.dryRun() && effects != SideEffectClass.NONE && effects != SideEffectClass.NONE_ON_DRY_RUN) {
       throw Refusals.badRequest("admission webhook \"" + name() + "\" does not support dry run");
     }
-    var question = question(review);
+    var admissionReview = admissionReview(review);
     Waits.begin();
     try {
       var limit = Duration.ofSeconds(definition.timeoutSeconds().orElse(SECONDS));
       // No codec has checked the types in the response, so it is read as a tree.
-      var response = caller.call(definition.clientConfig(), question.json(), limit).path("response");
-      var uid = question.request().uid();
+      var response = caller.call(definition.clientConfig(), admissionReview.json(), limit).path("response");
+      var uid = admissionReview.request().uid();
       if (!uid.equals(response.path("uid").textValue())) {
         throw new CallFailed("expected response.uid=\"" + uid + "\", got " + response.path("uid"));
       }
@@ -117,15 +117,16 @@ record Webhook(
     }
   }
 
-  private AdmissionReview question(Review review) {
+  private AdmissionReview admissionReview(Review review) {
     var version = definition.admissionReviewVersions().stream()
         .filter(each -> each.equals("v1") || each.equals("v1beta1")).findFirst().orElse("v1");
-    var question = AdmissionReview.empty().setKind("AdmissionReview").setApiVersion("admission.k8s.io/" + version);
-    var request = question.editRequest().setUid(ids.get());
+    var admissionReview =
+        AdmissionReview.empty().setKind("AdmissionReview").setApiVersion("admission.k8s.io/" + version);
+    var request = admissionReview.editRequest().setUid(ids.get());
     request.tree().setAll(EvaluationContext.request(review).tree());
     review.object().ifPresentOrElse(request::setObject, () -> request.setNull(AdmissionRequest.OBJECT_FIELD));
     review.old().ifPresentOrElse(request::setOldObject, () -> request.setNull(AdmissionRequest.OLD_OBJECT_FIELD));
-    return question;
+    return admissionReview;
   }
 
   /** Builds the error for a denied write, with the webhook's own message if it sent one. */

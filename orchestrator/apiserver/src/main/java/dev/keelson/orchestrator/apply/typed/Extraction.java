@@ -54,24 +54,24 @@ public final class Extraction {
 
   private static FieldSet items(JsonNode list, FieldType type) {
     var seen = new HashSet<PathElement>();
-    var doubles = new HashSet<PathElement>();
+    var duplicates = new HashSet<PathElement>();
     var entries = new ArrayList<Entry>(list.size());
     for (var item : list) {
       ItemIdentity.of((ListShape) type.shape(), item).ifPresent(element -> {
         if (seen.add(element)) {
           entries.add(new Entry(element, true, below(item, type.item())));
         } else {
-          doubles.add(element);
+          duplicates.add(element);
         }
       });
     }
-    return FieldSet.of(wholly(entries, doubles));
+    return FieldSet.of(wholly(entries, duplicates));
   }
 
   /** Items of the same key are owned together, without their fields. */
-  private static List<Entry> wholly(List<Entry> entries, Set<PathElement> doubles) {
-    if (!doubles.isEmpty()) {
-      entries.replaceAll(entry -> doubles.contains(entry.element()) ? entry.with(true, FieldSet.EMPTY) : entry);
+  private static List<Entry> wholly(List<Entry> entries, Set<PathElement> duplicates) {
+    if (!duplicates.isEmpty()) {
+      entries.replaceAll(entry -> duplicates.contains(entry.element()) ? entry.with(true, FieldSet.EMPTY) : entry);
     }
     return entries;
   }

@@ -39,11 +39,11 @@ final class EventQueue {
   }
 
   /** Returns false if there is no room within the time, or the queue is closed. */
-  boolean add(Pending event, Duration patience) throws InterruptedException {
+  boolean add(Pending event, Duration timeout) throws InterruptedException {
     BooleanSupplier fits = () -> events.size() < batching.bufferSize() && bytes + event.bytes.length <= BYTES_MAX;
     lock.lock();
     try {
-      await(room, patience, fits);
+      await(room, timeout, fits);
       if (closed || !fits.getAsBoolean()) {
         return false;
       }

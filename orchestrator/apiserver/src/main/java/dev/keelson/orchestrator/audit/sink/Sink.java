@@ -171,8 +171,8 @@ public final class Sink {
   }
 
   /** Waits until {@link #flush} is done, or gives up with a warning. */
-  public void awaitFlushed(Duration patience) throws InterruptedException {
-    if (!writer.awaitEnd(patience)) {
+  public void awaitFlushed(Duration timeout) throws InterruptedException {
+    if (!writer.awaitEnd(timeout)) {
       LOG.error("The audit {} did not take the last events before the server stopped", backend.name());
     }
   }

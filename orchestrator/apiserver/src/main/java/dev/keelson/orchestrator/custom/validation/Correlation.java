@@ -33,9 +33,9 @@ final class Correlation {
       return false;
     }
     var unmatched = new HashMap<JsonNode, JsonNode>();
-    old.forEach(item -> unmatched.put(Doubles.key(item, schema), item));
+    old.forEach(item -> unmatched.put(DuplicateItems.key(item, schema), item));
     return list.valueStream().allMatch(item -> {
-      var before = unmatched.remove(Doubles.key(item, schema));
+      var before = unmatched.remove(DuplicateItems.key(item, schema));
       return before != null && isUnchanged(item, before, Subschemas.items(schema));
     });
   }

@@ -103,7 +103,8 @@ public final class ObjectRules {
           .map(there -> Values.of(there, schema)) : Values.of(old, schema));
       return expression.holds(variables, budget) ? Optional.empty()
           : Optional.of(
-              error(path, value, schema, rule, spoken(rule, variables, budget).orElseGet(() -> message(rule))));
+              error(path, value, schema, rule,
+                  evaluatedMessage(rule, variables, budget).orElseGet(() -> message(rule))));
     } catch (Budget.Spent spent) {
       budget.end();
       return Optional.of(invalid(path, schema, spent.text(message(rule))));
@@ -139,7 +140,7 @@ public final class ObjectRules {
   }
 
   /** Evaluates {@code messageExpression}; empty if it is absent, blank or fails. */
-  private Optional<String> spoken(ValidationRule rule, Map<String, Object> variables, Budget budget) {
+  private Optional<String> evaluatedMessage(ValidationRule rule, Map<String, Object> variables, Budget budget) {
     var text = rule.messageExpression();
     try {
       return text.isEmpty()

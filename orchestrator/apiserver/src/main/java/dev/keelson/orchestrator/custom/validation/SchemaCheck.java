@@ -78,7 +78,7 @@ public final class SchemaCheck {
     var errors = new ArrayList<FieldError>();
     walk("", object, old, schema, errors, (path, value, inner) -> {
       if (value.isArray()) {
-        Doubles.check(path, value, inner, errors);
+        DuplicateItems.check(path, value, inner, errors);
       }
     });
     return errors;

@@ -15,19 +15,19 @@ import java.util.concurrent.ConcurrentSkipListMap;
  * them. They expire before the store can compact their revision, so that the store decides when a continue token is too
  * old.
  */
-final class Moments {
-  private record Kept(SoftReference<Moment> moment, Instant expiry) {}
+final class RecentSnapshots {
+  private record Kept(SoftReference<CacheSnapshot> snapshot, Instant expiry) {}
 
   private final ConcurrentSkipListMap<Long, Kept> kept = new ConcurrentSkipListMap<>();
   private final InstantSource time;
 
-  Moments(InstantSource time) {
+  RecentSnapshots(InstantSource time) {
     this.time = time;
   }
 
-  void keep(Moment moment) {
-    kept.put(moment.revision(), new Kept(new SoftReference<>(moment), time.instant().plus(Compactor.INTERVAL)));
-    while (kept.size() > Limits.MOMENTS_KEPT_MAX) {
+  void keep(CacheSnapshot snapshot) {
+    kept.put(snapshot.revision(), new Kept(new SoftReference<>(snapshot), time.instant().plus(Compactor.INTERVAL)));
+    while (kept.size() > Limits.SNAPSHOTS_KEPT_MAX) {
       kept.pollFirstEntry();
     }
   }
@@ -36,8 +36,8 @@ final class Moments {
     kept.clear();
   }
 
-  Optional<Moment> find(long revision) {
+  Optional<CacheSnapshot> find(long revision) {
     return Optional.ofNullable(kept.get(revision)).filter(found -> time.instant().isBefore(found.expiry()))
-        .map(found -> found.moment().get());
+        .map(found -> found.snapshot().get());
   }
 }

@@ -8,8 +8,8 @@ import java.util.HashMap;
 import java.util.List;
 
 /** Finds duplicate items in sets, and duplicate keys in lists with keys. */
-final class Doubles {
-  private Doubles() {}
+final class DuplicateItems {
+  private DuplicateItems() {}
 
   static void check(String path, JsonNode list, JSONSchemaProps schema, List<FieldError> errors) {
     var type = schema.xKubernetesListType().orElse("");

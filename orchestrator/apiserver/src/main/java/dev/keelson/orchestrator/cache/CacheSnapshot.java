@@ -7,4 +7,4 @@ import dev.keelson.orchestrator.cache.entry.Entries;
  *
  * @param revision the snapshot has all changes up to this revision, and no later one
  */
-record Moment(long revision, Entries entries) {}
+record CacheSnapshot(long revision, Entries entries) {}
