@@ -78,9 +78,7 @@ public final class Availability implements AutoCloseable {
    */
   private record Result(long number, APIResourceList resources) {}
 
-  /**
-   * @param own the group versions that this server serves outside its registry, unless an APIService overrides them
-   */
+  /** @param own the group versions that this server serves outside its registry, unless an APIService overrides them */
   public Availability(Aggregator aggregator, List<AggregatedVersion> own, Lookup lookup, InstantSource clock) {
     this.own = List.copyOf(own);
     this.served = new AtomicReference<>(this.own);

@@ -26,9 +26,7 @@ final class AvailabilityMetrics {
     outages.keySet().removeIf(labels -> !names.contains(labels.get("name")));
   }
 
-  /**
-   * @param all the names of all APIServices, including the built-in ones, which are always available
-   */
+  /** @param all the names of all APIServices, including the built-in ones, which are always available */
   List<Family> families(Supplier<List<String>> all) {
     return List.of(
         Family.labelled("aggregator_unavailable_apiservice", Kind.GAUGE,

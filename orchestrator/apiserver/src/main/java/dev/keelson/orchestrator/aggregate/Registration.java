@@ -33,9 +33,7 @@ record Registration(String name, APIServiceSpec spec, Relay relay, RandomGenerat
     return new GroupVersion(spec.group(), spec.version());
   }
 
-  /**
-   * @param resources the server's discovery document; absent while the server is unavailable
-   */
+  /** @param resources the server's discovery document; absent while the server is unavailable */
   AggregatedVersion serving(APIResourceList resources) {
     return new AggregatedVersion(version(), Priority.of(spec), resources.json());
   }

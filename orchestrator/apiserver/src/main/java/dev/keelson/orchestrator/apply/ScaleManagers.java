@@ -14,9 +14,7 @@ public final class ScaleManagers {
   private final String apiVersion;
   private final FieldSet inObject;
 
-  /**
-   * @param path the path of the replicas field in the object
-   */
+  /** @param path the path of the replicas field in the object */
   public ScaleManagers(String apiVersion, List<String> path) {
     this.apiVersion = apiVersion;
     this.inObject = FieldSet.names(path.toArray(String[]::new));

@@ -7,9 +7,7 @@ import java.util.function.Function;
 
 /** Updates the managers of fields after an ordinary write. */
 record Update(FieldManagers managers, String now) {
-  /**
-   * @param changes returns the changes as seen in a manager's apiVersion
-   */
+  /** @param changes returns the changes as seen in a manager's apiVersion */
   void update(Function<String, Changes> changes, Writer writer) {
     managers.release(changes, Optional.empty());
     var taken = changes.apply(writer.apiVersion()).written().difference(UnmanagedFields.META);

@@ -15,10 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/**
- * Authenticates the tokens of joining nodes: {@code id.secret}, stored in Secrets
- * {@code kube-system/bootstrap-token-ID}.
- */
+/** Authenticates joining nodes' tokens ({@code id.secret}) by the Secrets {@code kube-system/bootstrap-token-ID}. */
 public final class BootstrapTokens implements TokenAuthenticator {
   private static final Pattern TOKEN = Pattern.compile("([a-z0-9]{6})\\.([a-z0-9]{16})");
   private static final Pattern EXTRA_GROUP = Pattern.compile("system:bootstrappers:[a-z0-9:-]{0,255}[a-z0-9]");

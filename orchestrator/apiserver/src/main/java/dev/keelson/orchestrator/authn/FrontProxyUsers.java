@@ -10,17 +10,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/**
- * Finds users that a front proxy has authenticated: the proxy presents its own certificate and names the user in
- * headers.
- */
+/** Authenticates users whom a front proxy names in headers; the proxy presents its own certificate. */
 public final class FrontProxyUsers {
   private final ClientCertificates proxies;
   private final ProxyHeaders headers;
 
-  /**
-   * @param proxies verifies the certificates of proxies, which may claim any user
-   */
+  /** @param proxies verifies the certificates of proxies, which may claim any user */
   public FrontProxyUsers(ClientCertificates proxies, ProxyHeaders headers) {
     this.proxies = proxies;
     this.headers = headers;

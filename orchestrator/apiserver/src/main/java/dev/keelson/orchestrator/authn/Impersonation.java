@@ -80,10 +80,7 @@ public record Impersonation(String name, String uid, List<String> groups, Map<St
     }
   }
 
-  /**
-   * Returns the impersonated user. Service accounts get their groups, and all users except the anonymous one get
-   * system:authenticated.
-   */
+  /** Returns the user with the implied groups: those of a service account, and system:(un)authenticated. */
   public User user() {
     var own = groups.isEmpty()
         ? Names.ServiceAccount.of(name).map(Names.ServiceAccount::groups).orElse(List.of())

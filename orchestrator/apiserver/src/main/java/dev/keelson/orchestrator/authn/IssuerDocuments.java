@@ -5,9 +5,7 @@ import com.nimbusds.jose.jwk.JWKSet;
 import java.security.PublicKey;
 import java.util.List;
 
-/**
- * The documents with which others verify service account tokens: OpenID Connect Discovery 1.0, section 4, and RFC 7517.
- */
+/** The documents with which others verify service account tokens (OpenID Connect Discovery 1.0, 4; RFC 7517). */
 public final class IssuerDocuments {
   public static final String CONFIGURATION_PATH = "/.well-known/openid-configuration";
   public static final String KEYS_PATH = "/openid/v1/jwks";

@@ -13,10 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/**
- * Authenticates the legacy tokens in Secrets of type {@code kubernetes.io/service-account-token}, which are valid as
- * long as the Secret exists.
- */
+/** Authenticates legacy service account tokens, which are valid as long as their Secret exists. */
 public final class SecretTokens implements TokenAuthenticator {
   static final String ISSUER = "kubernetes/serviceaccount";
   static final String NAMESPACE = "kubernetes.io/serviceaccount/namespace";

@@ -27,9 +27,7 @@ public final class ServiceAccountTokens implements TokenAuthenticator {
   private final BoundObjectCheck boundObjects;
   private final InstantSource clock;
 
-  /**
-   * @param issuers the values of {@code --service-account-issuer}; tokens of any of them are accepted
-   */
+  /** @param issuers the values of {@code --service-account-issuer}; tokens of any of them are accepted */
   public ServiceAccountTokens(
       List<PublicKey> keys, List<String> issuers, ObjectLookup objects, InstantSource clock) {
     this.signed = new SignedTokens(keys, issuers);

@@ -15,9 +15,7 @@ public final class NamespaceNeeds {
   private final ClusterObjects objects;
   private final String authority;
 
-  /**
-   * @param authority the CA certificates of the API servers, in PEM
-   */
+  /** @param authority the CA certificates of the API servers, in PEM */
   public NamespaceNeeds(ClusterObjects objects, String authority) {
     this.objects = objects;
     this.authority = authority;

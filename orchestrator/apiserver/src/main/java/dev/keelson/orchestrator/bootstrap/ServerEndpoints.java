@@ -37,9 +37,7 @@ public final class ServerEndpoints {
   private final String address;
   private final int securePort;
 
-  /**
-   * @param address the address at which others reach this server
-   */
+  /** @param address the address at which others reach this server */
   public ServerEndpoints(ClusterObjects objects, Presence presence, String address, int securePort) {
     this.objects = objects;
     this.presence = presence;

@@ -32,9 +32,7 @@ final class EventRing {
   /** Only the feed's thread uses it. */
   private long bytes;
 
-  /**
-   * @param forgotten is notified of each event that is dropped, on the feed's thread
-   */
+  /** @param forgotten is notified of each event that is dropped, on the feed's thread */
   EventRing(Consumer<CacheEvent> forgotten) {
     this.forgotten = forgotten;
     bounds = new AtomicReference<>(new Bounds(new AtomicReferenceArray<>(Limits.RING_EVENTS_MIN), 0, 0, 0));

@@ -201,10 +201,7 @@ final class Feed implements AutoCloseable {
     return true;
   }
 
-  /**
-   * Keeps parsed objects alive for a while: authorization and informers need them next, and entries hold them only
-   * weakly.
-   */
+  /** Keeps parsed objects alive for authorization and informers, which need them next; entries hold them weakly. */
   private static void hold(List<Object> trees) {
     Workers.SYSTEM.named("hold-trees").firstAfter(Limits.TREES_HELD).start(() -> {
       trees.clear();

@@ -30,9 +30,7 @@ public final class WatchCache implements AutoCloseable {
   private final Lists lists;
   private final InstantSource time;
 
-  /**
-   * @param prefix the resource's key prefix, ending in a slash: {@code /registry/pods/}
-   */
+  /** @param prefix the resource's key prefix, ending in a slash: {@code /registry/pods/} */
   public WatchCache(ObjectStore store, String prefix, EntryDecoder decoder, InstantSource time) {
     this(store, prefix, decoder, time, CacheTimings.DEFAULT);
   }

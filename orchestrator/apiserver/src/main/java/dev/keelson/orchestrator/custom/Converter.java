@@ -39,9 +39,7 @@ public final class Converter {
   private final Caller caller;
   private final Supplier<String> ids;
 
-  /**
-   * @param ids generates the UIDs of ConversionReviews
-   */
+  /** @param ids generates the UIDs of ConversionReviews */
   public Converter(Caller caller, Supplier<String> ids) {
     this.caller = caller;
     this.ids = ids;

@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 
 /**
  * Decides which names a CRD gets, and whether its resources are served (apiextensions' naming and establishing
- * controllers). A name is available unless another CRD of the group has it.
+ * controllers). A name is free unless another CRD of the group has it.
  */
 public final class Establishment {
   private final CustomResourceDefinition definition;

@@ -9,10 +9,7 @@ import dev.keelson.orchestrator.schema.Shape;
 import dev.keelson.orchestrator.schema.StructShape;
 import dev.keelson.orchestrator.types.ApiObject;
 
-/**
- * Adapts a stored custom resource to its current CRD: fields that the schema has lost are pruned, and defaults that it
- * has gained are set.
- */
+/** Adapts a stored custom resource to its current CRD: prunes removed fields and sets new defaults. */
 public final class StoredForm {
   private StoredForm() {}
 

@@ -23,9 +23,7 @@ final class Aggregate {
     this.tag = tag;
   }
 
-  /**
-   * @param version the document's version: {@code v2} or {@code v2beta1}
-   */
+  /** @param version the document's version: {@code v2} or {@code v2beta1} */
   static Aggregate of(String version, List<APIGroupDiscovery> groups) {
     var document = JsonNodeFactory.instance.objectNode()
         .put("kind", "APIGroupDiscoveryList").put("apiVersion", "apidiscovery.k8s.io/" + version);

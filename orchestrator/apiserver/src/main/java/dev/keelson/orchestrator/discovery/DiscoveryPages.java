@@ -9,10 +9,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Serves the discovery documents, and rebuilds them on the first request after the served resources have changed.
- * Thread-safe.
- */
+/** Serves the discovery documents, rebuilt on the first request after the resources have changed. Thread-safe. */
 public final class DiscoveryPages {
   private final Supplier<Registry> registry;
   private final Supplier<List<AggregatedVersion>> others;

@@ -11,10 +11,7 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * The worker "encryption-config" polls the EncryptionConfiguration file and applies changes. After a failure, the
- * previous configuration stays in use.
- */
+/** Reloads the EncryptionConfiguration on the worker "encryption-config". After a failure, the old one stays. */
 public final class ConfigReload {
   private static final Logger LOG = LoggerFactory.getLogger(ConfigReload.class);
 
@@ -26,9 +23,7 @@ public final class ConfigReload {
   private final Encryption encryption;
   private final Consumer<EncryptionConfig> permission;
 
-  /**
-   * @param permission throws a {@link Refusal} for a configuration that must not be used yet
-   */
+  /** @param permission throws a {@link Refusal} for a configuration that must not be used yet */
   public ConfigReload(Path file, Encryption encryption, Consumer<EncryptionConfig> permission) {
     this.file = file;
     this.encryption = encryption;

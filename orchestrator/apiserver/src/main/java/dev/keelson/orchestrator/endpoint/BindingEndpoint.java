@@ -28,9 +28,7 @@ final class BindingEndpoint implements Endpoint {
   private final SubresourceAdmission admission;
   private final InstantSource clock;
 
-  /**
-   * @param update skips admission, which has already checked the binding
-   */
+  /** @param update skips admission, which has already checked the binding */
   BindingEndpoint(
       BodyReader bodies, StructShape shape, Update update, SubresourceAdmission admission, InstantSource clock) {
     this.bodies = bodies;
@@ -45,9 +43,7 @@ final class BindingEndpoint implements Endpoint {
     answer(call, pods, pods);
   }
 
-  /**
-   * @param served the requested resource, which admission sees: pods or bindings
-   */
+  /** @param served the requested resource, which admission sees: pods or bindings */
   void answer(ApiCall call, Served served, Served pods) {
     var options = Writer.options(call, "CreateOptions");
     var binding = Binding.of(bodies.read(call, target, options.validation()));

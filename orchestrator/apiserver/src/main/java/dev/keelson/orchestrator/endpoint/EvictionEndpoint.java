@@ -40,9 +40,7 @@ final class EvictionEndpoint implements Endpoint {
   private final Lookup lookup;
   private final InstantSource clock;
 
-  /**
-   * @param deletion skips admission, which has already checked the eviction
-   */
+  /** @param deletion skips admission, which has already checked the eviction */
   EvictionEndpoint(BodyReader bodies, StructShape shape, Deletion deletion, SubresourceAdmission admission,
       Lookup lookup, InstantSource clock) {
     this.bodies = bodies;

@@ -48,9 +48,7 @@ final class ScaleEndpoint {
   private final SubresourceAdmission admission;
   private final InstantSource clock;
 
-  /**
-   * @param update skips admission, which has already checked the scale
-   */
+  /** @param update skips admission, which has already checked the scale */
   ScaleEndpoint(Codec codec, StructShape shape, Update update, SubresourceAdmission admission, InstantSource clock) {
     this.bodies = new CodecBodies(codec);
     this.codec = codec;
@@ -111,9 +109,7 @@ final class ScaleEndpoint {
     return scale;
   }
 
-  /**
-   * @param scaling computes the new scale from the old one; both have their field managers
-   */
+  /** @param scaling computes the new scale from the old one; both have their field managers */
   private void change(
       ApiCall call, Served served, WriteOptions options, boolean patched, UnaryOperator<ObjectNode> scaling) {
     var write = Writer.write(call, served, options);

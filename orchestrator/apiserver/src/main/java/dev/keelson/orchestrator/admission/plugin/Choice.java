@@ -2,10 +2,7 @@ package dev.keelson.orchestrator.admission.plugin;
 
 import java.util.Set;
 
-/**
- * The plugins that are enabled and disabled in addition to the defaults ({@code --enable-admission-plugins},
- * {@code --disable-admission-plugins}).
- */
+/** The values of {@code --enable-admission-plugins} and {@code --disable-admission-plugins}. */
 public record Choice(Set<String> enabled, Set<String> disabled) {
   /** The default plugins only. */
   public static final Choice USUAL = new Choice(Set.of(), Set.of());

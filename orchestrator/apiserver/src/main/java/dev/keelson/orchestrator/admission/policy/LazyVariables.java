@@ -9,19 +9,14 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The variables of a policy, evaluated on first use, so that an unused one cannot fail. One request's thread uses an
- * instance.
- */
+/** A policy's variables, evaluated on first use so that an unused one cannot fail. Used by one request's thread. */
 final class LazyVariables extends AbstractMap<String, Object> {
   private final Map<String, Expression> expressions;
   private final Map<String, Object> context;
   private final Budget budget;
   private final Map<Expression, Object> known = new HashMap<>();
 
-  /**
-   * @param context all CEL variables, including this map, because a variable may use earlier ones
-   */
+  /** @param context all CEL variables, including this map, because a variable may use earlier ones */
   LazyVariables(Map<String, Expression> expressions, Map<String, Object> context, Budget budget) {
     this.expressions = expressions;
     this.context = context;

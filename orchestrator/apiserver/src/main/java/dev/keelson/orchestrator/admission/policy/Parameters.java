@@ -21,9 +21,7 @@ record Parameters(Lookup lookup) {
    */
   record Found(List<Optional<ObjectNode>> found, Optional<String> error) {}
 
-  /**
-   * @param namespace the write's namespace, which is searched unless the reference names another
-   */
+  /** @param namespace the write's namespace, which is searched unless the reference names another */
   Found of(ParamKind kind, ParamRef reference, String namespace) {
     if (!kind.isPresent() || !reference.isPresent()) {
       return new Found(List.of(Optional.empty()), Optional.empty());

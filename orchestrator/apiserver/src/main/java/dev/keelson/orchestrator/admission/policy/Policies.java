@@ -31,9 +31,7 @@ public final class Policies implements Checker {
   private final Map<String, Policy> policies = new ConcurrentSkipListMap<>();
   private final Map<String, ValidatingAdmissionPolicyBinding> bindings = new ConcurrentSkipListMap<>();
 
-  /**
-   * @param authorizer evaluates permission checks in expressions
-   */
+  /** @param authorizer evaluates permission checks in expressions */
   public Policies(Lookup lookup, Authorizer authorizer) {
     this.lookup = lookup;
     this.authorizer = authorizer;

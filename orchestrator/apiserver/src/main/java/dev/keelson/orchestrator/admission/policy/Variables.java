@@ -8,9 +8,7 @@ import dev.keelson.orchestrator.types.admissionregistration.v1.Variable;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/**
- * The types of a policy's variables. Each may use the previous ones. One thread uses an instance, for one validation.
- */
+/** The types of a policy's variables, each of which may use earlier ones. Used by one validation's thread. */
 final class Variables {
   private final Map<String, Declared> known = new LinkedHashMap<>();
   private Language language;
@@ -24,9 +22,7 @@ final class Variables {
     language = language.with(Map.of(Vocabulary.VARIABLES, Declared.object("kubernetes.variables", known, 2)));
   }
 
-  /**
-   * @throws BadExpression if the expression is invalid; the variable is then declared with any type
-   */
+  /** @throws BadExpression if the expression is invalid; the variable is then declared with any type */
   void add(Variable variable) {
     var name = variable.name();
     known.put(name, Declared.ANY);

@@ -63,9 +63,7 @@ public final class MutatingWebhooks implements Mutator {
         reinvoke(review, invoked, own + (Trees.same(before, review.object().orElseThrow()) ? 0 : 1))));
   }
 
-  /**
-   * @param changes how often the object had changed up to and including this webhook's call
-   */
+  /** @param changes how often the object had changed up to and including this webhook's call */
   private record Invoked(Webhook webhook, int index, int changes) {}
 
   private void reinvoke(Review review, List<Invoked> invoked, int changesBefore) {

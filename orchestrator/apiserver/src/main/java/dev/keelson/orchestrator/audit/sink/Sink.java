@@ -74,10 +74,7 @@ public final class Sink {
     return sink;
   }
 
-  /**
-   * Submits an event. Returns false if the mode is strict and the event was not stored. Does not change or keep the
-   * event.
-   */
+  /** Submits an event, without changing or keeping it. Returns false if a strict sink has not stored it. */
   public boolean accept(ObjectNode event) {
     try {
       return store(event) || mode != Mode.BLOCKING_STRICT;

@@ -32,9 +32,7 @@ final class Cold {
     }
   }
 
-  /**
-   * @param length the uncompressed length
-   */
+  /** @param length the uncompressed length */
   static byte[] unpacked(byte[] packed, int length) {
     var inflater = new Inflater(true);
     try {

@@ -26,9 +26,7 @@ final class DeltaBase {
   /** An offset in the base for each hash of eight bytes. */
   private final char[] offsets = new char[1 << INDEX_BITS];
 
-  /**
-   * @param base between {@link #BYTES_MIN} and {@link #BYTES_MAX} long, like all texts passed to this class
-   */
+  /** @param base between {@link #BYTES_MIN} and {@link #BYTES_MAX} long, like all texts passed to this class */
   DeltaBase(byte[] base) {
     this.base = base;
     var words = ByteBuffer.wrap(base);
@@ -73,9 +71,7 @@ final class DeltaBase {
     return Optional.of(Arrays.copyOf(delta.array(), delta.position()));
   }
 
-  /**
-   * @param length the length of the original text
-   */
+  /** @param length the length of the original text */
   static byte[] restored(byte[] base, byte[] delta, int length) {
     var text = new byte[length];
     int filled = 0;

@@ -117,9 +117,7 @@ public final class Entry {
     return known;
   }
 
-  /**
-   * Returns the length of {@link #message}. It is cached separately, so that sizing a list does not touch each message.
-   */
+  /** Returns the length of {@link #message}, cached so that sizing a list does not touch each message. */
   public int messageLength(UnaryOperator<byte[]> encoder) {
     int known = messageLength;
     return known > 0 ? known : message(encoder).length;
@@ -129,10 +127,7 @@ public final class Entry {
     return labels;
   }
 
-  /**
-   * Returns the selectable fields from the kind's {@link FieldReader}, without name and namespace, which are in the
-   * key.
-   */
+  /** Returns the result of the kind's {@link FieldReader}. Name and namespace are only in the key. */
   public Map<String, String> fields() {
     return fields;
   }

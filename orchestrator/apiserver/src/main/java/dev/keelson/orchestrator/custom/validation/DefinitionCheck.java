@@ -155,9 +155,7 @@ public final class DefinitionCheck {
     return FieldValue.of(MissingNode.getInstance(), found, release).at(path).with(value.json());
   }
 
-  /**
-   * Returns the stored version of the same name, or else the storage version, from which new ones are usually copied.
-   */
+  /** Returns the stored version of the same name, or else the storage version, which new ones usually copy. */
   private CustomResourceDefinitionVersion counterpart(CustomResourceDefinitionVersion version) {
     return oldVersions.find(version.name())
         .or(() -> oldVersions.stream().filter(CustomResourceDefinitionVersion::storage).findFirst())

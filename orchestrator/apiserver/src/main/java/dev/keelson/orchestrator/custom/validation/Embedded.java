@@ -16,9 +16,7 @@ import java.util.function.Function;
 final class Embedded {
   private Embedded() {}
 
-  /**
-   * @param prefix the prefix for the paths in errors
-   */
+  /** @param prefix the prefix for the paths in errors */
   static void check(String prefix, JsonNode object, List<FieldError> errors, Release release) {
     var required = release.atLeast(Release.V1_34) ? "" : "must not be empty";
     text(prefix + "apiVersion", object.path("apiVersion"), required, Embedded::apiVersion).ifPresent(errors::add);

@@ -10,9 +10,7 @@ import java.util.stream.Stream;
 final class ContainerChoice {
   private ContainerChoice() {}
 
-  /**
-   * @param asked the requested container; may be empty if the pod has only one
-   */
+  /** @param asked the requested container; may be empty if the pod has only one */
   static String of(Pod pod, String asked) {
     var spec = pod.spec();
     if (!asked.isEmpty()) {
