@@ -13,7 +13,7 @@ import dev.keelson.orchestrator.schema.StructShape;
 import dev.keelson.orchestrator.value.Trees;
 import java.util.Optional;
 
-/** Executes one server-side apply. */
+/** Executes one server-side apply, on the request's thread. */
 final class Apply {
   /** Owns the fields that an object had before managers were tracked (apimachinery's skipNonApplied). */
   private static final String BEFORE_FIRST_APPLY = "before-first-apply";
@@ -28,7 +28,7 @@ final class Apply {
 
   /** @param old an empty object when there is none */
   Apply(ObjectNode old, ObjectNode desired, StructShape shape, Writer writer, String now) {
-    this.live = withoutAccount(old);
+    this.live = withoutManagedFields(old);
     this.desired = desired;
     this.shape = shape;
     this.writer = writer;
@@ -63,7 +63,7 @@ final class Apply {
     return object.deepCopy();
   }
 
-  /** The time is that of the last apply which changed the object; before 1.34, or what the manager owns. */
+  /** Updates the entry's time if the apply changed the object or, before 1.34, the manager's fields. */
   private void stamp(ManagerFields last, FieldSet claimed, boolean changed, Release release) {
     var same = !changed && (release.atLeast(Release.V1_34)
         || (claimed.equals(last.fields()) && last.apiVersion().equals(writer.apiVersion())));
@@ -80,7 +80,7 @@ final class Apply {
     return decoded;
   }
 
-  private static ObjectNode withoutAccount(ObjectNode object) {
+  private static ObjectNode withoutManagedFields(ObjectNode object) {
     var copy = object.deepCopy();
     Entries.remove(copy);
     return copy;

@@ -48,7 +48,7 @@ final class Feed implements AutoCloseable {
   private final boolean lasting;
   private final Present present = new Present();
   private final EventRing ring = new EventRing(this::forgotten);
-  private final Moments moments;
+  private final RecentSnapshots snapshots;
   private final AtomicInteger restores = new AtomicInteger();
   private final Watchers watchers = new Watchers();
   private final AtomicReference<@Nullable StoreWatch> watch = new AtomicReference<>();
@@ -72,13 +72,13 @@ final class Feed implements AutoCloseable {
     this.prefix = prefix;
     this.pages = pages;
     this.time = time;
-    this.moments = new Moments(time);
+    this.snapshots = new RecentSnapshots(time);
     this.cacheTimings = cacheTimings;
     this.lasting = lasting;
     this.worker = Workers.SYSTEM.named("feed").build(this::listAndWatch);
   }
 
-  /** Called by the first reader. It runs until the server ends. */
+  /** Starts the worker on the first call. It runs until {@link #close}. */
   void start() {
     if (!started.get() && started.compareAndSet(false, true)) {
       worker.start();
@@ -89,21 +89,20 @@ final class Feed implements AutoCloseable {
     return present;
   }
 
-  /** The events for watchers, which they read at their own pace. */
   EventRing ring() {
     return ring;
   }
 
-  Moments moments() {
-    return moments;
+  RecentSnapshots snapshots() {
+    return snapshots;
   }
 
-  /** Changes when the store is found to have been restored. */
+  /** Returns how often the store was found to have been restored from a backup. */
   int restores() {
     return restores.get();
   }
 
-  /** All events up to this revision are in the ring, as long as it remembers them. */
+  /** Returns the revision up to which all events have been added to the ring. */
   long deliveredRevision() {
     return deliveredRevision.get();
   }
@@ -164,7 +163,7 @@ final class Feed implements AutoCloseable {
   }
 
   private long revision() {
-    return present.now().map(Moment::revision).orElse(0L);
+    return present.now().map(CacheSnapshot::revision).orElse(0L);
   }
 
   /** After a broken watch: whether the store still has the history that led to the cached state. */
@@ -176,12 +175,12 @@ final class Feed implements AutoCloseable {
   /** Returns false if the revision was compacted before the last page was read. */
   private boolean list() throws InterruptedException {
     var trees = new ArrayList<Object>();
-    Optional<Moment> listed = pages.everything(prefix, entry ->
+    Optional<CacheSnapshot> listed = pages.everything(prefix, entry ->
         entry.parsed().filter(_ -> entry.length() <= Limits.TREE_HELD_BYTES_MAX).ifPresent(trees::add));
     if (listed.isEmpty()) {
       return false;
     }
-    Moment next = listed.get();
+    CacheSnapshot next = listed.get();
     List<CacheEvent> missed = present.now().map(before -> Difference.of(before, next)).orElse(List.of());
     long known = revision();
     // A restore with --bump-revision --mark-compacted shows only in objects that have gone back to older versions.
@@ -202,7 +201,7 @@ final class Feed implements AutoCloseable {
     return true;
   }
 
-  /** Authorization and informers want the same trees next, and entries do not keep theirs alive. */
+  /** Keeps parsed objects alive for authorization and informers, which need them next; entries hold them weakly. */
   private static void hold(List<Object> trees) {
     Workers.SYSTEM.named("hold-trees").firstAfter(Limits.TREES_HELD).start(() -> {
       trees.clear();
@@ -210,19 +209,19 @@ final class Feed implements AutoCloseable {
     });
   }
 
-  private void restart(Moment next) {
+  private void restart(CacheSnapshot next) {
     LOG.warn("The store was restored to an earlier state; watchers of {} must list again", prefix);
     contradicted = false;
     pending.clear();
     ring.restart(next.revision());
     present.set(next);
-    moments.clear();
+    snapshots.clear();
     deliveredRevision.set(next.revision());
     int now = restores.incrementAndGet(); // last, so that it also ends the watches that began meanwhile
     watchers.all().filter(watcher -> watcher.isOutdated(now)).forEach(WatcherPosition::close);
   }
 
-  /** Whoever wants to know of it now lists the object. */
+  /** Compresses the object of an event that has left the ring; from now on only lists and gets read it. */
   private void forgotten(CacheEvent event) {
     present.now().ifPresent(now -> event.cool(now.entries()));
   }
@@ -261,9 +260,9 @@ final class Feed implements AutoCloseable {
   }
 
   private void reached(long revision) {
-    Moment now = present.now().orElseThrow();
+    CacheSnapshot now = present.now().orElseThrow();
     if (revision > now.revision()) {
-      present.set(new Moment(revision, now.entries()));
+      present.set(new CacheSnapshot(revision, now.entries()));
       if (pending.isEmpty()) {
         deliveredRevision.set(revision);
       }
@@ -271,7 +270,7 @@ final class Feed implements AutoCloseable {
   }
 
   private void apply(List<StoreChange.Event> changes) {
-    Moment now = present.now().orElseThrow();
+    CacheSnapshot now = present.now().orElseThrow();
     Entries entries = now.entries();
     long revision = now.revision();
     for (int i = 0; i < changes.size(); i++) {
@@ -280,7 +279,7 @@ final class Feed implements AutoCloseable {
         continue; // already delivered
       }
       revision = change.revision();
-      // Objects that share a lease end at one revision.
+      // Objects that share a lease are deleted at the same revision.
       boolean isLast = i + 1 == changes.size() || changes.get(i + 1).revision() > revision;
       Optional<Entry> before = entries.find(change.key());
       Optional<Entry> after = after(change);
@@ -290,7 +289,7 @@ final class Feed implements AutoCloseable {
       entries = after.isPresent() ? entries.with(after.get()) : entries.without(change.key());
       pending.add(new CacheEvent(revision, isLast ? revision : revision - 1, before, after));
     }
-    present.set(new Moment(revision, entries));
+    present.set(new CacheSnapshot(revision, entries));
   }
 
   private Optional<Entry> after(StoreChange.Event change) {
@@ -300,7 +299,7 @@ final class Feed implements AutoCloseable {
     };
   }
 
-  /** How long the feed may collect further changes; zero if watchers must be woken now. */
+  /** Returns how long the feed may collect further changes; zero if watchers must be woken now. */
   private Duration timeout() {
     if (pending.isEmpty()) {
       return Limits.IDLE;
@@ -310,7 +309,7 @@ final class Feed implements AutoCloseable {
     return due ? Duration.ZERO : left;
   }
 
-  /** Watchers that are behind are woken too, and continue by themselves. */
+  /** Adds the pending events to the ring, and wakes the watchers that they concern. */
   private void notifyWatchers() {
     List<CacheEvent> events = List.copyOf(pending);
     int objects = present.now().orElseThrow().entries().size();

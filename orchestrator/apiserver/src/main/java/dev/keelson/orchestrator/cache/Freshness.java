@@ -9,7 +9,7 @@ import java.util.concurrent.atomic.AtomicReference;
 
 /**
  * Provides a snapshot that is recent enough for a reader: from the cache when it has reached the revision, or from the
- * store.
+ * store. Thread-safe; it runs on the reader's thread.
  */
 final class Freshness {
   private final ObjectStore store;
@@ -27,8 +27,8 @@ final class Freshness {
     this.cacheTimings = cacheTimings;
   }
 
-  /** For all read points except {@link ReadPoint.Exactly}, which cannot be awaited. */
-  Moment moment(ReadPoint at) {
+  /** Returns a snapshot for any read point except {@link ReadPoint.Exactly}, which cannot be awaited. */
+  CacheSnapshot snapshot(ReadPoint at) {
     return switch (at) {
       case ReadPoint.Any _ -> any();
       case ReadPoint.Latest _ -> latest();
@@ -38,23 +38,23 @@ final class Freshness {
     };
   }
 
-  /** The cached state, however old. */
-  Moment any() {
+  /** Returns the cached state, however old. */
+  CacheSnapshot any() {
     feed.start();
     return await(0, Limits.FIRST_LIST_MAX).orElseThrow(CacheRefusals::notReady);
   }
 
-  /** With everything that was acknowledged before the call. */
-  Moment latest() {
-    long cached = feed.present().now().map(Moment::revision).orElse(0L);
+  /** Returns a snapshot with every write that was acknowledged before this call. */
+  CacheSnapshot latest() {
+    long cached = feed.present().now().map(CacheSnapshot::revision).orElse(0L);
     long head = store.currentRevision();
     // A cache is ahead only of a store that was restored, until the feed has noticed that.
     return cached > head ? fromStore() : reach(head).orElseGet(this::fromStore);
   }
 
-  /** Not older than {@code revision}. */
-  Moment notBefore(long revision) {
-    Optional<Moment> reached = reach(revision);
+  /** Returns a snapshot at {@code revision} or later. */
+  CacheSnapshot notBefore(long revision) {
+    Optional<CacheSnapshot> reached = reach(revision);
     if (reached.isPresent()) {
       return reached.get();
     }
@@ -65,7 +65,7 @@ final class Freshness {
     return fromStore();
   }
 
-  private Optional<Moment> reach(long revision) {
+  private Optional<CacheSnapshot> reach(long revision) {
     if (any().revision() >= revision) {
       return feed.present().now();
     }
@@ -73,7 +73,7 @@ final class Freshness {
       return await(revision, cacheTimings.progressAgain());
     }
     long attempts = cacheTimings.freshnessMax().dividedBy(cacheTimings.progressAgain());
-    Optional<Moment> reached = Optional.empty();
+    Optional<CacheSnapshot> reached = Optional.empty();
     for (long attempt = 0; attempt < attempts && reached.isEmpty(); attempt++) {
       feed.requestProgress();
       reached = await(revision, cacheTimings.progressAgain());
@@ -81,12 +81,12 @@ final class Freshness {
     return reached;
   }
 
-  /** For etcd versions with unreliable progress notifications, and for a cache that cannot keep up. */
-  private Moment fromStore() {
+  /** The fallback for etcd versions with unreliable progress notifications, and for a cache that cannot keep up. */
+  private CacheSnapshot fromStore() {
     return pages.everything(prefix).orElseThrow(CacheRefusals::listTooOld);
   }
 
-  private Optional<Moment> await(long revision, Duration timeout) {
+  private Optional<CacheSnapshot> await(long revision, Duration timeout) {
     try {
       return feed.present().await(revision, timeout);
     } catch (InterruptedException _) {

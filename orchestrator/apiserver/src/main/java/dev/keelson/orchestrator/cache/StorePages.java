@@ -27,13 +27,13 @@ final class StorePages {
     this.decoder = decoder;
   }
 
-  /** All current objects; empty if the revision was compacted between pages, so the caller must retry. */
-  Optional<Moment> everything(String prefix) {
+  /** Reads all current objects; empty if the revision was compacted between pages, so the caller must retry. */
+  Optional<CacheSnapshot> everything(String prefix) {
     return everything(prefix, _ -> { });
   }
 
   /** @param each gets each entry as soon as it is decoded */
-  Optional<Moment> everything(String prefix, Consumer<Entry> each) {
+  Optional<CacheSnapshot> everything(String prefix, Consumer<Entry> each) {
     var entries = new ArrayList<Entry>();
     PageQuery query = PageQuery.first(prefix, Limits.PAGE_ROWS);
     while (true) {
@@ -43,16 +43,16 @@ final class StorePages {
       page.objects().forEach(object -> decoded(object).ifPresent(each.andThen(entries::add)));
       long revision = query.revision() == 0 ? page.revision() : query.revision();
       if (!page.more()) {
-        return Optional.of(new Moment(revision, Entries.of(entries)));
+        return Optional.of(new CacheSnapshot(revision, Entries.of(entries)));
       }
       query = query.after(page).limit(rows(page));
     }
   }
 
-  /** Whether the store lacks the moment's revision or has other objects at it; false if that was compacted. */
-  boolean contradicts(Moment moment, String prefix) {
-    var known = moment.entries().iterator();
-    var query = new PageQuery(prefix, prefix, Limits.PAGE_ROWS, moment.revision());
+  /** Whether the store lacks the snapshot's revision or has other objects at it; false if that was compacted. */
+  boolean contradicts(CacheSnapshot snapshot, String prefix) {
+    var known = snapshot.entries().iterator();
+    var query = new PageQuery(prefix, prefix, Limits.PAGE_ROWS, snapshot.revision());
     while (true) {
       PageAnswer answer = store.page(query);
       if (!(answer instanceof PageAnswer.Page page)) {
@@ -81,7 +81,7 @@ final class StorePages {
     return Math.clamp(rows, 1, Limits.PAGE_ROWS_MAX);
   }
 
-  /** The readable objects; the others are logged. */
+  /** Decodes the objects, and logs and skips unreadable ones. */
   List<Entry> decoded(List<Stored> objects) {
     var entries = new ArrayList<Entry>(objects.size());
     for (Stored object : objects) {

@@ -11,26 +11,26 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The worker "encryption-config" applies changes of the file. After a failure, the configuration in use stays. */
+/** Reloads the EncryptionConfiguration on the worker "encryption-config". After a failure, the old one stays. */
 public final class ConfigReload {
   private static final Logger LOG = LoggerFactory.getLogger(ConfigReload.class);
 
   private static final Duration PERIOD = Duration.ofSeconds(10);
-  /** An attempt reads all Secrets. */
+  /** Longer, because each attempt reads all Secrets. */
   private static final Duration PERIOD_AFTER_FAILURE = Duration.ofMinutes(1);
 
   private final Path file;
   private final Encryption encryption;
   private final Consumer<EncryptionConfig> permission;
 
-  /** {@code permission} throws a {@link Refusal} for a configuration that must not be used yet */
+  /** @param permission throws a {@link Refusal} for a configuration that must not be used yet */
   public ConfigReload(Path file, Encryption encryption, Consumer<EncryptionConfig> permission) {
     this.file = file;
     this.encryption = encryption;
     this.permission = permission;
   }
 
-  /** Closing the result stops it. */
+  /** Starts the worker; closing the result stops it. */
   public AutoCloseable start() {
     var worker = Workers.SYSTEM.named("encryption-config").firstAfter(PERIOD).retryAfter(PERIOD_AFTER_FAILURE)
         .start(() -> reload() ? Next.after(PERIOD) : Next.retry());

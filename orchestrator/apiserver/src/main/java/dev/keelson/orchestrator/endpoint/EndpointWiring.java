@@ -51,16 +51,16 @@ public final class EndpointWiring {
   private final Deletion deletion;
   private final SubresourceAdmission subresources;
 
-  /** For what follows from a subresource's own object, which admission has seen. */
-  private final Update settledUpdate;
+  /** Skips admission, which has already seen the subresource's own object; so does {@code admittedDeletion}. */
+  private final Update admittedUpdate;
 
-  private final Deletion settledDeletion;
+  private final Deletion admittedDeletion;
 
-  /** What endpoints know about objects. */
+  /** The components that decode, validate and admit objects. */
   public record Knowledge(
       Schema schema, Kinds kinds, Ownership ownership, Admission admission, Claims claims, Lookup lookup) {}
 
-  /** What endpoints know about users, and how they speak to nodes. */
+  /** The components that issue tokens, authorize users and connect to nodes. */
   public record Credentials(TokenIssuer issuer, Reviews reviews, Access access, Relay relay, NodeDestinations nodes) {}
 
   public EndpointWiring(
@@ -80,16 +80,14 @@ public final class EndpointWiring {
     this.update = new Update(kinds, ownership, admission, claims, creation);
     this.deletion = new Deletion(admission, claims, clock);
     this.subresources = new SubresourceAdmission(admission);
-    this.settledUpdate = new Update(kinds, ownership, Admission.NONE, claims, creation);
-    this.settledDeletion = new Deletion(Admission.NONE, claims, clock);
+    this.admittedUpdate = new Update(kinds, ownership, Admission.NONE, claims, creation);
+    this.admittedDeletion = new Deletion(Admission.NONE, claims, clock);
   }
 
-  /** For the server's own writes. */
   public Creation creation() {
     return creation;
   }
 
-  /** For the server's own writes. */
   public Update update() {
     return update;
   }
@@ -98,26 +96,25 @@ public final class EndpointWiring {
     return ownership;
   }
 
-  /** For the server's own writes. */
   public Deletion deletion() {
     return deletion;
   }
 
-  /** What the agent of a node says of its use. */
+  /** Fetches a node's resource usage ({@code /stats/summary}) from its agent. */
   public byte[] summary(String node) throws IOException {
     return credentials.relay().read(
         credentials.nodes().of(node, "/stats/summary"), User.ANONYMOUS, SUMMARY_MAX);
   }
 
-  /** The usage of a node in the last hour, from its agent. */
+  /** Fetches a node's usage in the last hour from its agent. */
   public byte[] usageHistory(String node) throws IOException {
     return credentials.relay().read(credentials.nodes().of(node, "/stats/history"), User.ANONYMOUS, SUMMARY_MAX);
   }
 
   /**
-   * All endpoints.
+   * Creates all endpoints.
    *
-   * @param components for componentstatuses
+   * @param components the components that {@code componentstatuses} lists
    */
   public Endpoints endpoints(Endpoints.Catalog catalog, List<Component> components) {
     var endpoints = new HashMap<String, Map<String, Endpoint>>();
@@ -141,14 +138,14 @@ public final class EndpointWiring {
     for (var view : List.of("status", "approval", "ephemeralcontainers", "resize")) {
       endpoints.put(view, Map.of("get", get, "update", put, "patch", patch));
     }
-    var scale = new ScaleEndpoint(codec, shape("autoscaling/v1", "Scale"), settledUpdate, subresources, clock);
+    var scale = new ScaleEndpoint(codec, shape("autoscaling/v1", "Scale"), admittedUpdate, subresources, clock);
     endpoints.put("scale", Map.of("get", scale::get, "update", scale::put, "patch", scale::patch));
     endpoints.put("finalize", Map.of("update", put));
     var binding = new BindingEndpoint(
-        bodies, shape("core/v1", "Binding"), settledUpdate, subresources, clock);
+        bodies, shape("core/v1", "Binding"), admittedUpdate, subresources, clock);
     endpoints.put("binding", Map.of("create", binding));
     endpoints.put("eviction", Map.of("create", new EvictionEndpoint(
-        bodies, shape("policy/v1", "Eviction"), settledDeletion, subresources, lookup, clock)));
+        bodies, shape("policy/v1", "Eviction"), admittedDeletion, subresources, lookup, clock)));
     endpoints.put("token", Map.of("create", new TokenEndpoint(
         bodies, shape("authentication/v1", "TokenRequest"), credentials.issuer(), subresources, lookup, clock)));
     passOn(endpoints);

@@ -3,7 +3,7 @@ package dev.keelson.orchestrator.endpoint;
 import dev.keelson.orchestrator.cache.WatchCache;
 import dev.keelson.orchestrator.cache.entry.EntryDecoder;
 import dev.keelson.orchestrator.custom.Converter;
-import dev.keelson.orchestrator.endpoint.ResourceCatalog.Shelf;
+import dev.keelson.orchestrator.endpoint.ResourceCatalog.Snapshot;
 import dev.keelson.orchestrator.endpoint.served.CachedObjects;
 import dev.keelson.orchestrator.endpoint.served.CustomBytes;
 import dev.keelson.orchestrator.endpoint.served.CustomObjects;
@@ -25,11 +25,11 @@ import java.util.Optional;
 /**
  * Creates the storage and the cache for each resource of a registry.
  *
- * @param converter of custom resources; empty while there are none
+ * @param converter converts custom resources; empty while there are none
  */
 record ResourceStores(ObjectStore store, ChangeLog log, InstantSource clock, Optional<Converter> converter) {
-  /** Rows that were there before keep what they have. */
-  Shelf of(Registry registry, Map<Resource, Served> before) {
+  /** Builds the snapshot for a registry. Unchanged resources keep their storage and cache. */
+  Snapshot of(Registry registry, Map<Resource, Served> before) {
     var served = new HashMap<Resource, Served>();
     registry.stored().forEach(stored -> served.put(stored, kept(before, stored, stored)
         .orElseGet(() -> served(stored, stored))));
@@ -42,10 +42,10 @@ record ResourceStores(ObjectStore store, ChangeLog log, InstantSource clock, Opt
             : other(resource, owner);
       }));
     });
-    return new Shelf(registry, served);
+    return new Snapshot(registry, served);
   }
 
-  /** Another version of what is stored. */
+  /** Serves another version of a stored resource from the same storage and cache. */
   private Served other(Resource resource, Served owner) {
     return served(resource, owner.stored(),
         owner.objects() instanceof VersionedObjects custom ? custom.stored() : owner.objects(), owner.cache());
@@ -68,7 +68,7 @@ record ResourceStores(ObjectStore store, ChangeLog log, InstantSource clock, Opt
     return new Served(resource, stored, versions, new VersionedObjects(custom, versions), cache);
   }
 
-  /** The cache has custom resources with their defaults, and so not as they are stored. */
+  /** Custom resources bypass the cache here, because it holds them with defaults, not as they are stored. */
   private ObjectRegistry objects(Resource stored, WatchCache cache) {
     var objects = new StoredObjects(store, stored, log);
     return stored.isCustom()

@@ -37,7 +37,7 @@ public final class LimitRanger implements Mutator, Checker {
     if (!claim && !review.creates(Pod.TYPE) && !isResize(review)) {
       return;
     }
-    review.object().filter(object -> !isGoing(review, ApiObject.of(object))).ifPresent(object -> {
+    review.object().filter(object -> !isBeingDeleted(review, ApiObject.of(object))).ifPresent(object -> {
       for (var range : ranges(review)) {
         refuse(review, claim ? LimitBounds.ofClaim(range, PersistentVolumeClaim.of(object))
             : LimitBounds.ofPod(range, Pod.of(object)));
@@ -50,8 +50,8 @@ public final class LimitRanger implements Mutator, Checker {
     return review.subject().is(Pod.TYPE, "resize") && release.has(Feature.IN_PLACE_POD_VERTICAL_SCALING);
   }
 
-  /** An object on its way out may lose its finalizers, whatever it asks for. */
-  private static boolean isGoing(Review review, ApiObject object) {
+  /** An object that is being deleted must be able to lose its finalizers, even if it violates a LimitRange. */
+  private static boolean isBeingDeleted(Review review, ApiObject object) {
     return review.operation() == Operation.UPDATE && object.isDeleting();
   }
 

@@ -22,8 +22,8 @@ import java.util.Set;
  * level.
  */
 public final class PodSecurity implements Checker {
-  /** These do not change what a pod may do. */
-  private static final Set<String> OTHER_CONCERNS =
+  /** The subresources that cannot change a pod's privileges. */
+  private static final Set<String> IGNORED_SUBRESOURCES =
       Set.of("exec", "attach", "binding", "eviction", "log", "portforward", "proxy", "status");
 
   private final Lookup lookup;
@@ -43,8 +43,8 @@ public final class PodSecurity implements Checker {
     }
     var subject = review.subject();
     var qualified = subject.resource().qualified();
-    if (qualified.equals("pods") && !OTHER_CONCERNS.contains(subject.subresource())) {
-      review.object(Pod.TYPE).filter(pod -> isConcern(review, pod)).ifPresent(pod -> checkPod(review, pod));
+    if (qualified.equals("pods") && !IGNORED_SUBRESOURCES.contains(subject.subresource())) {
+      review.object(Pod.TYPE).filter(pod -> needsCheck(review, pod)).ifPresent(pod -> checkPod(review, pod));
     } else if (subject.is(Namespace.TYPE)) {
       labels.check(review);
     } else if (subject.subresource().isEmpty()) {
@@ -97,8 +97,8 @@ public final class PodSecurity implements Checker {
         Refusals.internal("failed to lookup namespace \"" + namespace + "\"")));
   }
 
-  /** An update of a pod that exists matters when it brings another image or container. */
-  private static boolean isConcern(Review review, Pod pod) {
+  /** Whether the pod needs a check. An update does only if it changes an image or adds a container. */
+  private static boolean needsCheck(Review review, Pod pod) {
     return review.operation() != Operation.UPDATE
         || review.old(Pod.TYPE).filter(old -> images(pod.spec()).equals(images(old.spec()))).isEmpty();
   }

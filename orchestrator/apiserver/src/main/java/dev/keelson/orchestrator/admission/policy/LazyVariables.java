@@ -9,17 +9,17 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** The variables of a policy, evaluated on first use, so that an unused one cannot fail. Owned by one evaluation. */
+/** A policy's variables, evaluated on first use so that an unused one cannot fail. Used by one request's thread. */
 final class LazyVariables extends AbstractMap<String, Object> {
   private final Map<String, Expression> expressions;
-  private final Map<String, Object> circumstances;
+  private final Map<String, Object> context;
   private final Budget budget;
   private final Map<Expression, Object> known = new HashMap<>();
 
-  /** @param circumstances among them this map itself: variables may use those before them */
-  LazyVariables(Map<String, Expression> expressions, Map<String, Object> circumstances, Budget budget) {
+  /** @param context all CEL variables, including this map, because a variable may use earlier ones */
+  LazyVariables(Map<String, Expression> expressions, Map<String, Object> context, Budget budget) {
     this.expressions = expressions;
-    this.circumstances = circumstances;
+    this.context = context;
     this.budget = budget;
   }
 
@@ -39,7 +39,7 @@ final class LazyVariables extends AbstractMap<String, Object> {
     if (there != null) {
       return there;
     }
-    var value = expression.evaluate(circumstances, budget);
+    var value = expression.evaluate(context, budget);
     known.put(expression, value);
     return value;
   }

@@ -33,8 +33,8 @@ import java.util.stream.Stream;
  * A webhook: the server to call, and the writes that it applies to (MutatingWebhook, ValidatingWebhook).
  *
  * @param configuration the name of the object that defines it
- * @param definition also of a validating webhook, which lacks only the reinvocation policy
- * @param ids names for questions, each given once
+ * @param definition the webhook's settings; a validating webhook has the same, except for the reinvocation policy
+ * @param ids generates the UIDs of AdmissionReviews
  */
 record Webhook(
     String configuration, MutatingWebhook definition, MatchScope interest, Optional<MatchConditions> conditions,
@@ -60,13 +60,13 @@ record Webhook(
     return definition.failurePolicy() != FailurePolicyType.IGNORE;
   }
 
-  /** The version in which it wants to get the write; empty if it does not apply. */
+  /** Returns the resource version in which to send the write; empty if the webhook does not apply. */
   Optional<Resource> form(Review review, Lookup lookup, Authorizer authorizer) {
     return interest.of(review, lookup)
-        .filter(form -> isAskedFor(ConvertedReview.as(form, review, lookup.forms()), authorizer));
+        .filter(form -> matchesConditions(ConvertedReview.as(form, review, lookup.forms()), authorizer));
   }
 
-  private boolean isAskedFor(Review review, Authorizer authorizer) {
+  private boolean matchesConditions(Review review, Authorizer authorizer) {
     try {
       return conditions.isEmpty() || conditions.get().hold(EvaluationContext.of(review, authorizer));
     } catch (BadExpression failed) {
@@ -78,23 +78,23 @@ record Webhook(
   }
 
   /**
-   * Asks, and returns the answer if the write may go on.
+   * Calls the webhook and returns its response if it allows the write.
    *
-   * @return empty when there was no answer and none is needed
-   * @throws Refusal when the server says no, or nothing although it has to
+   * @return empty if the call failed and the failure policy is Ignore
+   * @throws Refusal if the webhook denies the write, or the call failed and the failure policy is Fail
    */
   Optional<JsonNode> ask(Review review, Caller caller) {
     var effects = definition.sideEffects();
     if (review.dryRun() && effects != SideEffectClass.NONE && effects != SideEffectClass.NONE_ON_DRY_RUN) {
       throw Refusals.badRequest("admission webhook \"" + name() + "\" does not support dry run");
     }
-    var question = question(review);
+    var admissionReview = admissionReview(review);
     Waits.begin();
     try {
       var limit = Duration.ofSeconds(definition.timeoutSeconds().orElse(SECONDS));
       // No codec has checked the types in the response, so it is read as a tree.
-      var response = caller.call(definition.clientConfig(), question.json(), limit).path("response");
-      var uid = question.request().uid();
+      var response = caller.call(definition.clientConfig(), admissionReview.json(), limit).path("response");
+      var uid = admissionReview.request().uid();
       if (!uid.equals(response.path("uid").textValue())) {
         throw new CallFailed("expected response.uid=\"" + uid + "\", got " + response.path("uid"));
       }
@@ -117,18 +117,19 @@ record Webhook(
     }
   }
 
-  private AdmissionReview question(Review review) {
+  private AdmissionReview admissionReview(Review review) {
     var version = definition.admissionReviewVersions().stream()
         .filter(each -> each.equals("v1") || each.equals("v1beta1")).findFirst().orElse("v1");
-    var question = AdmissionReview.empty().setKind("AdmissionReview").setApiVersion("admission.k8s.io/" + version);
-    var request = question.editRequest().setUid(ids.get());
+    var admissionReview =
+        AdmissionReview.empty().setKind("AdmissionReview").setApiVersion("admission.k8s.io/" + version);
+    var request = admissionReview.editRequest().setUid(ids.get());
     request.tree().setAll(EvaluationContext.request(review).tree());
     review.object().ifPresentOrElse(request::setObject, () -> request.setNull(AdmissionRequest.OBJECT_FIELD));
     review.old().ifPresentOrElse(request::setOldObject, () -> request.setNull(AdmissionRequest.OLD_OBJECT_FIELD));
-    return question;
+    return admissionReview;
   }
 
-  /** In the words of the server, if it has any. */
+  /** Builds the error for a denied write, with the webhook's own message if it sent one. */
   private Refusal denied(JsonNode status) {
     var by = "admission webhook \"" + name() + "\" denied the request";
     var message = status.path("message").asText();

@@ -10,7 +10,7 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 
-/** Encoded events, bounded by number and by bytes. Any thread adds; one thread takes batches. */
+/** A queue of encoded events, bounded by count and bytes. Request threads add; the sink's worker takes batches. */
 final class EventQueue {
   static final int BYTES_MAX = 32 << 20;
 
@@ -39,11 +39,11 @@ final class EventQueue {
   }
 
   /** Returns false if there is no room within the time, or the queue is closed. */
-  boolean add(Pending event, Duration patience) throws InterruptedException {
+  boolean add(Pending event, Duration timeout) throws InterruptedException {
     BooleanSupplier fits = () -> events.size() < batching.bufferSize() && bytes + event.bytes.length <= BYTES_MAX;
     lock.lock();
     try {
-      await(room, patience, fits);
+      await(room, timeout, fits);
       if (closed || !fits.getAsBoolean()) {
         return false;
       }

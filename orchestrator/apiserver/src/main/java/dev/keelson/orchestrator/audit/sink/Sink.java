@@ -32,7 +32,7 @@ public final class Sink {
   /** The annotation of an event whose objects were left out. */
   public static final String TRUNCATED = "audit.k8s.io/truncated";
 
-  /** Holds the largest request and its response. The limit applies even without truncation. */
+  /** Large enough for the largest request and its response. The limit applies even without truncation. */
   static final int EVENT_BYTES_MAX = 8 << 20;
 
   private static final Logger LOG = LoggerFactory.getLogger(Sink.class);
@@ -67,14 +67,14 @@ public final class Sink {
         .build(this::writeBatch);
   }
 
-  /** Takes over the backend. */
+  /** Starts a sink, which owns the backend from now on. */
   public static Sink start(Backend backend, SinkSettings settings, AuditMetrics metrics, InstantSource clock) {
     var sink = new Sink(backend, settings, metrics, clock);
     sink.writer.start();
     return sink;
   }
 
-  /** Returns false if the mode is strict and the event was not stored. Does not change or keep the event. */
+  /** Submits an event, without changing or keeping it. Returns false if a strict sink has not stored it. */
   public boolean accept(ObjectNode event) {
     try {
       return store(event) || mode != Mode.BLOCKING_STRICT;
@@ -168,8 +168,8 @@ public final class Sink {
   }
 
   /** Waits until {@link #flush} is done, or gives up with a warning. */
-  public void awaitFlushed(Duration patience) throws InterruptedException {
-    if (!writer.awaitEnd(patience)) {
+  public void awaitFlushed(Duration timeout) throws InterruptedException {
+    if (!writer.awaitEnd(timeout)) {
       LOG.error("The audit {} did not take the last events before the server stopped", backend.name());
     }
   }

@@ -10,7 +10,7 @@ import java.util.HashMap;
 final class Correlation {
   private Correlation() {}
 
-  /** The old item that has the same keys. Items of a list without keys have none. */
+  /** Returns the old item with the same keys; missing if there is none or the list has no keys. */
   static JsonNode counterpart(JsonNode item, JsonNode old, JSONSchemaProps schema) {
     var keys = schema.xKubernetesListMapKeys();
     return keys.isEmpty() ? MissingNode.getInstance() : old.valueStream()
@@ -33,9 +33,9 @@ final class Correlation {
       return false;
     }
     var unmatched = new HashMap<JsonNode, JsonNode>();
-    old.forEach(item -> unmatched.put(Doubles.key(item, schema), item));
+    old.forEach(item -> unmatched.put(DuplicateItems.key(item, schema), item));
     return list.valueStream().allMatch(item -> {
-      var before = unmatched.remove(Doubles.key(item, schema));
+      var before = unmatched.remove(DuplicateItems.key(item, schema));
       return before != null && isUnchanged(item, before, Subschemas.items(schema));
     });
   }
