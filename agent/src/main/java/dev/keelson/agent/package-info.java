@@ -1,5 +1,5 @@
 /**
- * The nodes of a Kubernetes cluster.
+ * The node agent, which does the work of kubelet.
  *
  * <p>{@link dev.keelson.agent.pod} decides what happens to a pod on its node; {@link dev.keelson.agent.runtime} runs it
  * in a container runtime, and {@link dev.keelson.agent.hollow} simulates that; {@link dev.keelson.agent.node} reports

@@ -17,8 +17,8 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * Does the work of the EndpointSlice controller for one node's pods, which have new addresses after a boot. It goes by
- * the selectors of Services, because a graceful shutdown removes the pods from the saved slices.
+ * Does the work of the EndpointSlice controller for one node's pods, which have new addresses after a boot. It uses the
+ * selectors of Services, because a graceful shutdown removes the pods from the saved slices.
  */
 final class LocalEndpoints {
   private static final String SERVICE_NAME = "kubernetes.io/service-name";
@@ -27,9 +27,10 @@ final class LocalEndpoints {
 
   /**
    * Returns slices for the pods, and then the saved slices without this node's former endpoints. A Service with a
-   * cluster IP and a ready pod here uses no others: the same power cut may have taken their addresses too.
+   * cluster IP and a ready pod here gets no remote pods, because the same power cut may have changed their addresses
+   * too.
    *
-   * @param pods those that run on this node
+   * @param pods the pods that run on this node
    */
   static List<EndpointSlice> slices(String node, List<Service> services, List<EndpointSlice> saved, List<Pod> pods) {
     var slices = new ArrayList<EndpointSlice>();

@@ -44,7 +44,7 @@ public final class OfflineStart implements AutoCloseable {
     this.probe = Workers.SYSTEM.named("API probe").dieOnFailure().build(() -> probe(api));
   }
 
-  /** Reads the file. One that cannot be used is logged and deleted. */
+  /** Reads the file. An unusable file is logged and deleted. */
   public static OfflineStart open(StateFile file, String nodeName, ApiClient api) {
     var start = new OfflineStart(Optional.of(file), nodeName, api);
     try {
@@ -81,13 +81,13 @@ public final class OfflineStart implements AutoCloseable {
     return writer.isEmpty() ? api : new SavingClient(api, saved, replay);
   }
 
-  /** Takes each new status of a pod, including those of static pods. */
+  /** Records a new status of a pod, including those of static pods. */
   public void reported(ObjectKey pod, Report report) {
     saved.reported(pod, report);
     replay.podsChanged();
   }
 
-  /** Reads the Node until a server responds, which takes a majority. */
+  /** Reads the Node until a server responds, which needs a quorum. */
   private Next probe(ApiClient api) {
     return replay.current().isDone() || responds(api) ? Next.done() : Next.after(PROBE_PAUSE);
   }

@@ -25,15 +25,15 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The cluster as a node without the API sees it: the saved objects, corrected by what really runs. Any thread. */
+/** Serves reads while the API is unreachable: the saved objects, corrected by what really runs. Thread-safe. */
 final class OfflineView {
-  /** The API's version of a pod then counts as older, so the pod's status is reported again when the API returns. */
+  /** Higher than any real resourceVersion, so that each pod's status is reported again when the API returns. */
   private static final String POD_VERSION = Long.toString(Long.MAX_VALUE);
 
   private final SavedObjects saved;
   private final StartPlan plan;
 
-  /** By uid, the {@link #instance} of each pod that ended with the last boot. Its status shows it for a moment more. */
+  /** The {@link #instance} of each pod that the reboot killed, by uid. The pod's status still shows it briefly. */
   private final Map<String, List<String>> lost;
 
   /** @param sandboxed the uids of the pods that have a running sandbox */
@@ -93,7 +93,7 @@ final class OfflineView {
         .toList();
   }
 
-  /** They use the images that are present, because their registry may be as unreachable as the API. */
+  /** Returns the pods to start, set to use local images, because their registry may be unreachable too. */
   private List<Pod> started() {
     var pods = saved.pods().stream().filter(pod -> plan.started().contains(pod.uid())).toList();
     for (var pod : pods) {

@@ -15,8 +15,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 
 /**
- * Says whether reads go to the API or to an {@link OfflineView}, and moves informers from one to the other. It is
- * undecided at first, then possibly offline, and online for the rest of the process. Any thread.
+ * Decides whether reads go to the API or to an {@link OfflineView}, and moves informers from one to the other. It is
+ * undecided at first, then possibly offline, and online for the rest of the process. Thread-safe.
  */
 final class Replay {
   private static final String VERSION_PREFIX = "saved-";
@@ -60,7 +60,7 @@ final class Replay {
     return decided && view.isEmpty();
   }
 
-  /** Present while offline. */
+  /** Returns the view while the node is offline. */
   synchronized Optional<OfflineView> view() {
     return view;
   }
@@ -76,8 +76,8 @@ final class Replay {
   }
 
   /**
-   * The list for an informer; empty if it has to query the API. Waits for the decision, because a request to a dead
-   * server would hold the informer for longer.
+   * Returns the saved list for an informer, or empty if the informer has to query the API. Waits for the decision,
+   * because a request to a dead server would hold the informer for longer.
    */
   Optional<ObjectPage> list(ResourceType type, Selection selection) {
     Optional<OfflineView> source;
@@ -97,7 +97,7 @@ final class Replay {
     return VERSION_PREFIX + (OfflineView.followsPods(type) ? podChanges : 0);
   }
 
-  /** The watch that follows a saved list. Empty for a list from the API, which the informer has delivered by now. */
+  /** Returns the watch that follows a saved list, or empty if the informer has delivered a list from the API. */
   synchronized Optional<ChangeStream> watch(ResourceType type, Selection selection, String version) {
     if (version.startsWith(VERSION_PREFIX)) {
       return Optional.of(new Expiry(() -> view.isEmpty() || !version.equals(version(type))));
@@ -128,7 +128,7 @@ final class Replay {
   /** A watch without events. It expires instead, so that its informer lists again and reports the differences. */
   private final class Expiry implements ChangeStream {
     private final BooleanSupplier outdated;
-    /** The lock of the replay guards this. */
+    /** Guarded by the enclosing {@link Replay}. */
     private boolean closed;
 
     Expiry(BooleanSupplier outdated) {

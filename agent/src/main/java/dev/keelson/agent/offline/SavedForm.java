@@ -17,7 +17,7 @@ import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Converts objects to the JSON that is saved. It lacks the fields that change while a cluster is idle. */
+/** Converts objects to the JSON that is saved. Omits the fields that change while a cluster is idle. */
 final class SavedForm {
   private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -25,7 +25,7 @@ final class SavedForm {
 
   static byte[] encode(ResourceType type, ObjectNode object) {
     var copy = Metadata.shallowCopy(object);
-    // Lists and watches have these in different places, and the bytes are compared.
+    // Lists and watches have these fields in different places, and the bytes are compared.
     copy.remove(List.of(ApiObject.API_VERSION_FIELD, ApiObject.KIND_FIELD));
     copy.put(ApiObject.API_VERSION_FIELD, type.apiVersion()).put(ApiObject.KIND_FIELD, type.kind());
     ApiObject.of(copy).editMetadata().removeResourceVersion().removeManagedFields();
@@ -44,7 +44,7 @@ final class SavedForm {
     }
   }
 
-  /** A tree that the caller may edit. */
+  /** Returns a tree that the caller may edit. */
   static ObjectNode decode(byte[] json) {
     try {
       return JSON.readValue(json, ObjectNode.class);

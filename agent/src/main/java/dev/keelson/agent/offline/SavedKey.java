@@ -8,14 +8,14 @@ import dev.keelson.orchestrator.types.authentication.v1.TokenRequestSpec;
 
 /** Names an entry of the saved state. */
 record SavedKey(String kind, String namespace, String name) {
-  /** Present if the agent that wrote the state was itself running without the API. */
+  /** A marker entry, present if the agent that wrote the state was itself running without the API. */
   static final SavedKey OFFLINE = new SavedKey("Offline", "", "");
 
   static SavedKey of(ResourceType type, ObjectKey key) {
     return new SavedKey(type.kind(), key.namespace(), key.name());
   }
 
-  /** Present if the state has all objects of this type, which may be none. */
+  /** Returns the marker entry that says that all objects of this type are saved, even if there are none. */
   static SavedKey listOf(ResourceType type) {
     return new SavedKey("List", "", type.kind());
   }
@@ -26,7 +26,7 @@ record SavedKey(String kind, String namespace, String name) {
         Sha256.hex(spec.expirationSeconds().orElse(0) + " " + String.join(" ", spec.audiences())));
   }
 
-  /** Stands for all tokens of a pod. */
+  /** Returns the key that stands for all tokens of a pod. */
   static SavedKey tokensOf(String podUid) {
     return new SavedKey(TokenRequest.TYPE.kind(), podUid, "");
   }

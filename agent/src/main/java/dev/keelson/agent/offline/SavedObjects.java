@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The saved state in memory, as JSON. Any thread. */
+/** The saved state in memory, as JSON. Thread-safe. */
 final class SavedObjects {
   /** The limit for the listed objects, and again for the {@link SavedReferences}. */
   static final int BYTES_MAX = 16 << 20;
@@ -59,7 +59,7 @@ final class SavedObjects {
     changed = false;
   }
 
-  /** Takes the result of a list. */
+  /** Replaces all objects of a type with the result of a list request. */
   synchronized void replace(ResourceType type, List<ObjectNode> all) {
     var present = all.stream().map(object -> SavedKey.of(type, ObjectKey.of(object))).collect(Collectors.toSet());
     listed.keySet().stream().filter(key -> key.is(type) && !present.contains(key)).toList().forEach(this::remove);
@@ -110,7 +110,6 @@ final class SavedObjects {
     store(SavedKey.OFFLINE, NOTHING);
   }
 
-  /** See {@link SavedReferences}. */
   synchronized void putReference(SavedKey key, byte[] value) {
     if (references.put(key, value)) {
       markChanged();
@@ -151,14 +150,14 @@ final class SavedObjects {
     return references.claims().stream().filter(claim -> volumeOf(claim).isEmpty()).toList();
   }
 
-  /** Copies, in the order of their names. */
+  /** Returns copies, sorted by name. */
   synchronized List<ObjectNode> list(ResourceType type) {
     return listed.entrySet().stream().filter(entry -> entry.getKey().is(type))
         .sorted(Comparator.comparing(entry -> entry.getKey().object()))
         .map(entry -> SavedForm.decode(entry.getValue())).toList();
   }
 
-  /** Copies, with their newest statuses. */
+  /** Returns copies of the pods, with their newest statuses. */
   synchronized List<Pod> pods() {
     var pods = Pod.TYPE.views(list(ResourceTypes.PODS));
     pods.forEach(
@@ -183,7 +182,7 @@ final class SavedObjects {
     }
   }
 
-  /** What the file must contain, if that has changed since the last call. No entries if the state is not usable. */
+  /** Returns the file's new content if it has changed since the last call. An unusable state has no entries. */
   synchronized Optional<Map<SavedKey, byte[]>> takeChange() {
     if (!changed) {
       return Optional.empty();

@@ -17,7 +17,7 @@ import dev.keelson.orchestrator.types.authentication.v1.TokenRequest;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** Saves what is read through it, and answers reads from the saved state while the node is offline. Writes pass. */
+/** Saves what is read through it, and serves reads from the saved state while the node is offline. Forwards writes. */
 record SavingClient(ApiClient api, SavedObjects saved, Replay replay) implements ApiClient {
   @Override
   public ObjectNode get(ResourceType type, ObjectKey key) {
@@ -96,7 +96,9 @@ record SavingClient(ApiClient api, SavedObjects saved, Replay replay) implements
     }
   }
 
-  /** A saved token may have expired. Its pod needs the file to start, and has no API to present it to. */
+  /**
+   * A saved token may have expired. That is harmless: its pod only needs the file to start, and cannot reach the API.
+   */
   @Override
   public ObjectNode post(ResourceType type, ObjectKey key, String subresource, ObjectNode body) {
     if (!subresource.equals("token")) {

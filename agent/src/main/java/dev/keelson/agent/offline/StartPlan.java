@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
 
 /**
  * Decides which saved pods start without the API. The cluster may have replaced any of them while the machine was off,
- * so only those start that are known to tolerate a second instance.
+ * so a pod starts only if it is known to tolerate a second instance.
  *
  * @param started the uids of the pods that start
  * @param withheld why each of the others waits for the API; static pods are in neither
@@ -35,7 +35,9 @@ record StartPlan(Set<String> started, Map<ObjectKey, String> withheld) {
       Set.of("apps/v1 ReplicaSet", "apps/v1 DaemonSet", "v1 ReplicationController");
   private static final int NAMED_MAX = 5;
 
-  /** @param volumes by the keys of their claims */
+  /**
+   * @param volumes finds the volume that is bound to a claim
+   */
   static StartPlan of(List<Pod> pods, Function<ObjectKey, Optional<PersistentVolume>> volumes) {
     var started = new HashSet<String>();
     var withheld = new TreeMap<ObjectKey, String>();
@@ -48,7 +50,7 @@ record StartPlan(Set<String> started, Map<ObjectKey, String> withheld) {
     return new StartPlan(started, withheld);
   }
 
-  /** Why the pod cannot start without the API, whatever its claims are bound to. */
+  /** Returns why the pod cannot start without the API, whatever its claims are bound to. */
   static Optional<String> objection(Pod pod) {
     if (pod.isDeleting() || PodPhases.isEnded(pod) || pod.status().isTrue("DisruptionTarget")) {
       return Optional.of("terminating");
@@ -82,7 +84,7 @@ record StartPlan(Set<String> started, Map<ObjectKey, String> withheld) {
     return (spec.hasLocal() || spec.hasHostPath()) && spec.nodeAffinity().hasRequired();
   }
 
-  /** For the log and the node's event. */
+  /** Returns a summary for the log and the node's event. */
   String summary() {
     var named = withheld.entrySet().stream().limit(NAMED_MAX)
         .map(pod -> pod.getKey() + " (" + pod.getValue() + ")").collect(Collectors.joining(", "));

@@ -28,15 +28,16 @@ import javax.crypto.spec.SecretKeySpec;
 import org.slf4j.LoggerFactory;
 
 /**
- * The saved state on disk: a random nonce, then the entries, compressed and encrypted with AES-256-GCM. The key lies
- * among the node's credentials, which can read the same Secrets from the API. One thread at a time.
+ * The saved state on disk: a random nonce, then the entries, compressed and encrypted with AES-256-GCM. The key is
+ * stored with the node's credentials, which can read the same Secrets from the API. The agent's startup thread reads
+ * the file; afterwards, calls hold the lock of {@link StateWriter}.
  */
 public final class StateFile {
-  /** In the data directory. */
+  /** The file's name in the data directory. */
   public static final String NAME = "offline-state";
   static final String KEY = "pki/offline-state.key";
 
-  /** Is authenticated, so that an agent discards a file with another layout. */
+  /** Part of the authenticated data, so that an agent discards a file with another layout. */
   private static final String LAYOUT = "keelson offline state 1\n";
   private static final int KEY_BYTES = 32;
   private static final int NONCE_BYTES = 12;
@@ -61,7 +62,7 @@ public final class StateFile {
     this.random = random;
   }
 
-  /** Empty if there is no file. */
+  /** Returns no entries if there is no file. */
   Map<SavedKey, byte[]> read() throws IOException {
     var entries = new HashMap<SavedKey, byte[]>();
     if (Files.exists(file)) {
@@ -140,7 +141,7 @@ public final class StateFile {
     }
   }
 
-  /** Logs a failure. */
+  /** Deletes the file, and only logs a failure. */
   void delete() {
     try {
       if (Files.deleteIfExists(file)) {

@@ -35,11 +35,13 @@ final class StateWriter implements AutoCloseable {
   private boolean failing;
   private boolean closed;
 
-  // Only the worker uses these.
+  // Only the worker uses these two fields.
   private boolean writeDue;
   private Optional<Thread> claimReader = Optional.empty();
 
-  /** @param client saves what it reads */
+  /**
+   * @param client a client that saves what it reads
+   */
   StateWriter(StateFile file, SavedObjects saved, ApiClient client) {
     this.file = file;
     this.saved = saved;
@@ -97,7 +99,7 @@ final class StateWriter implements AutoCloseable {
             file, failed.toString());
       }
       failing = true;
-      file.delete(); // It may have deleted pods, and lack new network policies.
+      file.delete(); // The old file may contain deleted pods, and lack new network policies.
       saved.markChanged();
       return PAUSE_MAX;
     }

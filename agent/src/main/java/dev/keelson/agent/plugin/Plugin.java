@@ -4,11 +4,11 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * A plugin that has introduced itself.
+ * A plugin as it described itself at registration.
  *
- * @param socket by which it registered; two instances of a plugin have different ones
- * @param endpoint the socket of its own services
- * @param versions of these services
+ * @param socket the registration socket, which differs between two instances of a plugin
+ * @param endpoint the socket of the plugin's own services
+ * @param versions the supported versions of those services
  */
 public record Plugin(Path socket, String name, Path endpoint, List<String> versions) {
   public Plugin {

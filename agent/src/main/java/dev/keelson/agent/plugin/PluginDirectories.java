@@ -37,7 +37,7 @@ public record PluginDirectories(Path kubelet) {
     return kubelet.resolve("plugins");
   }
 
-  /** Where CSI volumes are staged, and block volumes published. */
+  /** Returns the directory where CSI volumes are staged, and block volumes published. */
   public Path csi() {
     return plugins().resolve("kubernetes.io/csi");
   }
@@ -50,16 +50,16 @@ public record PluginDirectories(Path kubelet) {
     return kubelet.resolve("pod-resources");
   }
 
-  /** Shows the agent's pod directories; see {@link PodsMount}. */
+  /** Returns the mount point of the agent's pod directories; see {@link PodsMount}. */
   public Path pods() {
     return kubelet.resolve("pods");
   }
 
   /**
-   * The path at which a driver finds an existing pod directory.
+   * Returns the path at which a driver finds an existing pod directory.
    *
-   * @throws IOException if it finds none. A driver would create the path and mount there, and the pod would write to an
-   *     empty local directory instead of its volume.
+   * @throws IOException if the directory is not visible there. A driver would create the path and mount there, and the
+   *     pod would write to an empty local directory instead of its volume.
    */
   public Path forDrivers(Path podDirectory) throws IOException {
     var shown = pods().resolve(podDirectory.getFileName());
@@ -82,7 +82,7 @@ public record PluginDirectories(Path kubelet) {
     }
   }
 
-  /** The directories and the entries of plugins, for a record of those that a machine had before its node. */
+  /** Lists the directories and their entries, to record which existed before the node was installed. */
   public List<Path> paths() throws IOException {
     var paths = new ArrayList<>(List.of(kubelet, pods()));
     for (var directory : socketDirectories()) {
@@ -95,8 +95,8 @@ public record PluginDirectories(Path kubelet) {
   /**
    * Unmounts what drivers have staged and deletes the mount points, unless they may belong to another kubelet.
    *
-   * @param podUids of this node
-   * @param wasThere as for {@link #remove}
+   * @param podUids the pods of this node
+   * @param wasThere see {@link #remove}
    */
   public void removeVolumes(OwnedFiles files, Set<String> podUids, Predicate<Path> wasThere) throws IOException {
     if (OwnedFiles.entries(pods()).stream().allMatch(pod -> podUids.contains(pod.getFileName().toString()))) {
@@ -112,7 +112,7 @@ public record PluginDirectories(Path kubelet) {
    * device was set up, or be a mounted volume.
    *
    * @param wasThere whether one of the {@link #paths} existed before the node, and therefore stays
-   * @param notices gets a sentence if something else is left
+   * @param notices receives a message for each directory that is kept
    */
   public void remove(OwnedFiles files, Predicate<Path> wasThere, Consumer<String> notices) throws IOException {
     for (var directory : socketDirectories()) {
@@ -158,7 +158,7 @@ public record PluginDirectories(Path kubelet) {
     }
   }
 
-  /** The type decides first, because a named pipe or a device file also refuses a connection. */
+  /** Checks the file type first, because a named pipe or a device file also refuses a connection. */
   private static boolean isDeadSocket(Path path) {
     try {
       if (((int) Files.getAttribute(path, "unix:mode", LinkOption.NOFOLLOW_LINKS) & S_IFMT) == S_IFSOCK) {

@@ -108,7 +108,7 @@ public final class PluginRegistry implements AutoCloseable {
     }
   }
 
-  /** Afterwards the directories are not created again. */
+  /** Stops watching. Afterwards the directories are not created again. */
   @Override
   public void close() {
     worker.close();

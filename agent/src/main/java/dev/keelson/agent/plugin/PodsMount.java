@@ -16,8 +16,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Shows the agent's pod directories at kubelet's path, by a shared bind mount: a mount below either path appears below
- * both. It outlives the agent. A link would not do, because it leads nowhere in a driver's container.
+ * Exposes the agent's pod directories at kubelet's path, by a shared bind mount: a mount below either path appears
+ * below both. The mount outlives the agent. A symlink would dangle in a driver's container.
  *
  * @param changes a file that a reboot deletes. It has a line for the bind mount and for each mount that was made
  *     shared, so that only the agent's own changes are undone.
@@ -26,7 +26,7 @@ public record PodsMount(Linux linux, PluginDirectories directories, Path changes
   private static final Logger LOG = LoggerFactory.getLogger(PodsMount.class);
   private static final String BOUND = "bound";
 
-  /** Only logs a failure, because only pods with CSI volumes need the mount. */
+  /** Creates the mount. A failure is just logged, because only pods with CSI volumes need the mount. */
   public void create(Path agentPods) {
     try {
       var source = Files.createDirectories(agentPods).toRealPath();
@@ -34,7 +34,7 @@ public record PodsMount(Linux linux, PluginDirectories directories, Path changes
         Files.delete(directories.pods());
       }
       if (!shows(source)) {
-        unbind(); // of another data directory
+        unbind(); // a leftover mount of another data directory
         if (isTaken(directories.pods(), source) || hasVisibleMount()) {
           throw new IOException("it belongs to another program, such as kubelet or k3s; if that is no longer used,"
               + " move the directory away and restart the agent");
@@ -52,7 +52,7 @@ public record PodsMount(Linux linux, PluginDirectories directories, Path changes
     }
   }
 
-  /** Whether kubelet's path has files of another program, or is its link. */
+  /** Whether kubelet's path has files of another program, or is a symlink to somewhere else. */
   public static boolean isTaken(Path kubeletPods, Path agentPods) throws IOException {
     if (!Files.exists(kubeletPods) || (Files.exists(agentPods) && Files.isSameFile(kubeletPods, agentPods))) {
       return false;
@@ -79,7 +79,9 @@ public record PodsMount(Linux linux, PluginDirectories directories, Path changes
     return Files.exists(directories.pods()) && Files.isSameFile(directories.pods(), source);
   }
 
-  /** A node of a local cluster covers /var/lib, but its mount table still lists the mount of the machine's agent. */
+  /**
+   * A node of a local cluster mounts over /var/lib, but its mount table still lists the mount of the machine's agent.
+   */
   private boolean hasVisibleMount() throws IOException {
     var pods = OwnedFiles.located(directories.pods());
     return linux.mounts().stream().map(Mount::target).filter(pods::startsWith).reduce((_, later) -> later)

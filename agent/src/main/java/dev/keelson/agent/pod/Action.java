@@ -3,28 +3,28 @@ package dev.keelson.agent.pod;
 import dev.keelson.agent.pod.spec.ContainerSpec;
 import java.time.Duration;
 
-/** What {@link PodMachine} wants the runtime to do. The runtime answers with signals. */
+/** A command from {@link PodMachine} to the runtime, which reports the result as a {@link Signal}. */
 public sealed interface Action {
-  /** Make the sandbox: namespaces, network, volumes. */
+  /** Creates the sandbox: namespaces, network, volumes. */
   record CreateSandbox() implements Action {}
 
   record PullImage(ContainerSpec container) implements Action {}
 
-  /** Start it for the {@code attempt}th time, from 0. */
+  /** Starts the container; {@code attempt} counts from 0. */
   record StartContainer(ContainerSpec container, int attempt) implements Action {}
 
-  /** Stop it, and kill it after the grace period. May be repeated with a shorter one. */
+  /** Stops the container, and kills it after the grace period. May be repeated with a shorter period. */
   record StopContainer(ContainerSpec container, Duration grace) implements Action {}
 
-  /** Kill it at once, without its preStop hook. It may be in its postStart hook, or stopping already. */
+  /** Kills the container at once, without its preStop hook. It may be in its postStart hook, or stopping already. */
   record KillContainer(ContainerSpec container) implements Action {}
 
   /**
-   * Remove the sandbox, also one that is being made, and all else that the node keeps for the pod. Nothing runs in it.
-   * Comes once, when the pod has ended.
+   * Removes the sandbox, even one that is still being created, and everything else that the node keeps for the pod.
+   * Issued once, after all containers have terminated.
    */
   record RemoveSandbox() implements Action {}
 
-  /** Record an event; {@code fieldPath} is empty when it is about the pod. */
+  /** Records an event; {@code fieldPath} is empty when it is about the pod. */
   record RecordEvent(boolean warning, String reason, String message, String fieldPath) implements Action {}
 }

@@ -18,12 +18,12 @@ import java.util.Optional;
 /**
  * The state of one container.
  *
- * @param restarts how often it was started again
- * @param instance what the runtime made of it the last time
- * @param last how it ended the last time
- * @param beforeLast how it ended the time before that
- * @param crashes the delay of its restarts
- * @param failures the delay of trying again to fetch or start it
+ * @param restarts the restart count
+ * @param instance the container that the runtime created most recently
+ * @param last the latest termination
+ * @param beforeLast the termination before {@code last}
+ * @param crashes the backoff of restarts
+ * @param failures the backoff of failed image pulls and starts
  */
 public record ContainerRun(
     ContainerSpec spec, RunState state, int restarts, Optional<Instance> instance, Optional<Termination> last,
@@ -41,7 +41,7 @@ public record ContainerRun(
     return new ContainerRun(now, state, restarts, instance, last, beforeLast, crashes, failures);
   }
 
-  /** It runs; without its ever having ended this is no restart. */
+  /** Records a start, which counts as a restart if the container has terminated before. */
   ContainerRun began(Running live, Instance made) {
     int count = last.isPresent() ? restarts + 1 : restarts;
     return new ContainerRun(spec, live, count, Optional.of(made), last, beforeLast, crashes, RetryDelay.NONE);
@@ -51,7 +51,7 @@ public record ContainerRun(
     return new ContainerRun(spec, state, restarts, instance, Optional.of(how), last, crashes, failures);
   }
 
-  /** It was made and did not come to run: that counts as a start and an end. */
+  /** Records that the container was created but did not run, which counts as a start and a termination. */
   ContainerRun failedToStart(Termination how, Optional<Instance> made) {
     int count = last.isPresent() ? restarts + 1 : restarts;
     return new ContainerRun(spec, state, count, made.or(() -> instance), Optional.of(how), last, crashes, failures);
@@ -74,7 +74,7 @@ public record ContainerRun(
     return instance.isPresent() || last.isPresent();
   }
 
-  /** Whether something of it runs. */
+  /** Whether its process is running, even if it is being stopped. */
   public boolean isAlive() {
     return state instanceof Running || state instanceof Terminating;
   }
@@ -106,7 +106,7 @@ public record ContainerRun(
     return isDone() && last.map(Termination::succeeded).orElse(false);
   }
 
-  /** When time alone takes it further. */
+  /** Returns when the current backoff expires. */
   Optional<Instant> wakeAt() {
     return switch (state) {
       case ImagePullFailed failed -> Optional.of(failed.until());

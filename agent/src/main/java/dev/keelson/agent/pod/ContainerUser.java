@@ -10,13 +10,11 @@ public record ContainerUser(long uid, long gid, List<Long> supplementalGroups) {
     supplementalGroups = List.copyOf(supplementalGroups);
   }
 
-  /** Reads it from a container's status. */
   static Optional<ContainerUser> in(ContainerStatus status) {
     return status.user().linux().toOptional()
         .map(user -> new ContainerUser(user.uid(), user.gid(), user.supplementalGroups()));
   }
 
-  /** Adds it to a container's status. */
   public void addTo(ContainerStatus status) {
     status.editUser().editLinux().setUid(uid).setGid(gid).setSupplementalGroups(supplementalGroups).omitEmpty();
   }

@@ -3,14 +3,14 @@ package dev.keelson.agent.pod;
 import java.time.Instant;
 
 /**
- * How a container ended, as reported by the runtime.
+ * A container's exit, as reported by the runtime.
  *
- * @param reason {@code OOMKilled} ...; empty to have it follow from the exit code
- * @param message what the container left to be said of its end; empty for none
- * @param startedAt the epoch where nobody knows, as {@code finishedAt}
+ * @param reason such as {@code OOMKilled}; if empty, it is derived from the exit code
+ * @param message the termination message, or empty
+ * @param startedAt the epoch if unknown; the same holds for {@code finishedAt}
  */
 public record End(int exitCode, String reason, String message, Instant startedAt, Instant finishedAt) {
-  /** With nothing known but the exit code: it ends now. */
+  /** Returns an exit of which only the code is known. It counts as having happened now. */
   public static End of(int exitCode) {
     return new End(exitCode, "", "", Instant.EPOCH, Instant.EPOCH);
   }

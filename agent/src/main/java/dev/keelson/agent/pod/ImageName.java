@@ -5,11 +5,11 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * An image's name with all that is usually left out, as container runtimes resolve it.
+ * A fully qualified image reference, with the defaults filled in as container runtimes resolve it.
  *
  * @param registry such as {@code docker.io}
  * @param path such as {@code library/nginx}
- * @param tag with its colon or, for a digest, its at sign; both may be there
+ * @param tag {@code :TAG}, {@code @DIGEST} or both
  */
 public record ImageName(String registry, String path, String tag) {
   /** Parts of a path are words with dots, one or two underscores or any number of dashes between them. */
@@ -19,7 +19,7 @@ public record ImageName(String registry, String path, String tag) {
 
   private static final int PATH_CHARS_MAX = 255;
 
-  /** Why no runtime would take this text for an image, in kubelet's words; empty when one would. */
+  /** Returns why the text is not a valid image reference, in kubelet's words, or empty if it is valid. */
   public static Optional<String> objection(String text) {
     var path = of(text).path();
     var wrong = !path.equals(path.toLowerCase(Locale.ROOT))
@@ -43,12 +43,12 @@ public record ImageName(String registry, String path, String tag) {
     return new ImageName(registry, full, tag.isEmpty() ? ":latest" : tag);
   }
 
-  /** The last part of the path. */
+  /** Returns the last part of the path. */
   public String family() {
     return path.substring(path.lastIndexOf('/') + 1);
   }
 
-  /** {@code docker.io/library/nginx}. */
+  /** Returns the name without the tag, such as {@code docker.io/library/nginx}. */
   public String repository() {
     return registry + "/" + path;
   }

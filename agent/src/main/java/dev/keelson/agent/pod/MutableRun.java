@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** A mutable copy of a {@link PodRun} for the duration of one step, used by one thread. */
+/** A mutable copy of a {@link PodRun} that lives for one call of {@link PodMachine}, on the caller's thread. */
 final class MutableRun {
   final Instant now;
   final List<Action> actions = new ArrayList<>();
@@ -29,7 +29,7 @@ final class MutableRun {
     return containers.stream().filter(each -> each.name().equals(name)).findFirst();
   }
 
-  /** Puts the container in place of what it was. */
+  /** Replaces the container that has the same name. */
   void put(ContainerRun container) {
     containers.replaceAll(each -> each.name().equals(container.name()) ? container : each);
   }

@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 public final class PodMachine {
   private PodMachine() {}
 
-  /** The first step of a new pod. */
+  /** Returns the first step of a new pod. */
   public static Step begin(RunSpec spec, Instant now) {
     var mutableRun = new MutableRun(PodRun.fresh(spec, now), now);
     if (spec.deleting()) {
@@ -36,7 +36,7 @@ public final class PodMachine {
     return settle(mutableRun);
   }
 
-  /** The first step of a pod that an earlier agent has run. */
+  /** Returns the first step of a pod that an earlier agent has run. */
   public static Step resume(PodRun run, Instant now) {
     var step = on(run, new Signal.SpecChanged(run.spec()), now);
     // Earlier requests were sent to a runtime that no longer exists.
@@ -89,16 +89,15 @@ public final class PodMachine {
   }
 
   /**
-   * The containers whose preStop hooks begin as soon as the pod terminates, before their turn to stop. These are the
-   * sidecars: a main container may wait for what a sidecar's hook does, or use up the whole grace period.
+   * Returns the containers whose preStop hooks begin as soon as the pod terminates, before their turn to stop. These
+   * are the sidecars: a main container may wait for what a sidecar's hook does, or use up the whole grace period.
    */
   public static List<ContainerSpec> earlyPreStopHooks(PodRun run) {
     return specs(run, true).filter(spec -> spec.definition().lifecycle().hasPreStop()).toList();
   }
 
   /**
-   * The order in which the containers of a force-deleted pod are stopped: sidecars last. Those of one group are stopped
-   * at the same time.
+   * Returns the order in which to stop the containers of a force-deleted pod: sidecars last, each group in parallel.
    */
   public static List<List<ContainerSpec>> forcedStopOrder(PodRun run) {
     return List.of(specs(run, false).toList(), specs(run, true).toList());

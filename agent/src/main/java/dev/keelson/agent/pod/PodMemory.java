@@ -40,7 +40,7 @@ public final class PodMemory {
     this.status = pod.status();
   }
 
-  /** The run, if the pod was looked after before; else it is new. */
+  /** Returns the restored state, or empty if no agent has started the pod yet. */
   public static Optional<PodRun> of(Pod pod) {
     return pod.status().hasStartTime() ? Optional.of(new PodMemory(pod).run()) : Optional.empty();
   }
@@ -73,7 +73,10 @@ public final class PodMemory {
     return worked ? new Initialized() : new Initializing();
   }
 
-  /** Its earlier run does not show that the init containers have completed, because they run again. */
+  /**
+   * After a restart of all containers, an earlier run does not show that the init containers have completed, because
+   * they run again.
+   */
   private boolean awaitsRestart(ContainerRun main) {
     return status.containerStatuses().find(main.name())
         .filter(each -> each.state().waiting().reason().equals(RestartAll.WAITING)).isPresent();

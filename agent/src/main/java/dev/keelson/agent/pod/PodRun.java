@@ -21,9 +21,9 @@ import java.util.stream.Stream;
 /**
  * The state of a pod.
  *
- * @param containers as the spec's: init containers first
+ * @param containers in the order of the spec, init containers first
  * @param startTime when the node first saw the pod
- * @param addresses of its sandbox, one of each kind of IP, the usual one first; none while there is no sandbox
+ * @param addresses the sandbox's addresses, one per IP family, the primary first; empty while there is no sandbox
  */
 public record PodRun(
     RunSpec spec, Stage stage, List<ContainerRun> containers, Instant startTime, List<String> addresses) {
@@ -32,13 +32,13 @@ public record PodRun(
     addresses = List.copyOf(addresses);
   }
 
-  /** Of a pod that nothing is known of. */
+  /** Returns the state of a new pod. */
   public static PodRun fresh(RunSpec spec, Instant now) {
     return new PodRun(
         spec, new Preparing(), spec.containers().stream().map(ContainerRun::of).toList(), now, List.of());
   }
 
-  /** Whether nothing runs any more, nor will. */
+  /** Whether the pod has terminated for good. */
   public boolean hasEnded() {
     return stage instanceof Ended;
   }
@@ -58,17 +58,17 @@ public record PodRun(
     return stage instanceof Ended(_, boolean cleared) && cleared && spec.deleting();
   }
 
-  /** The usual one; empty while there is none. */
+  /** Returns the primary address, or an empty string. */
   public String address() {
     return addresses.isEmpty() ? "" : addresses.getFirst();
   }
 
-  /** Whether it was given an address, and keeps it. */
+  /** Whether the pod currently holds an address. */
   public boolean isSandboxed() {
     return !addresses.isEmpty() && !hasEnded();
   }
 
-  /** When time alone takes the pod further; empty when only a signal can. */
+  /** Returns when the next timer expires, or empty if only a signal can advance the pod. */
   public Optional<Instant> wakeAt() {
     return switch (stage) {
       case Preparing _, Initializing _, Initialized _ -> Stream.concat(
@@ -100,8 +100,8 @@ public record PodRun(
   }
 
   /**
-   * While all containers are being stopped: when their time is over. A runtime runs all preStop hooks from the moment
-   * that this is present, also those of sidecars, which are stopped later.
+   * Returns the end of the grace period while all containers are being stopped. As soon as it is present, a runtime
+   * runs all preStop hooks, including those of sidecars, which are stopped later.
    */
   public Optional<Instant> killAt() {
     return switch (stage) {
@@ -112,7 +112,7 @@ public record PodRun(
     };
   }
 
-  /** Why the pod ends or has ended; empty while it runs. */
+  /** Returns why the pod is terminating or has terminated; empty while it runs. */
   public Optional<Cause> cause() {
     return switch (stage) {
       case Stopping(var cause, _) -> Optional.of(cause);
@@ -122,12 +122,12 @@ public record PodRun(
     };
   }
 
-  /** Whether the node put an end to it before anything of it ran. */
+  /** Whether the node failed the pod before any container ran. */
   public boolean wasRejected() {
     return stage instanceof Ended(FailedByNode _, _) && containers.stream().noneMatch(ContainerRun::hasRun);
   }
 
-  /** {@code status.phase}. It is final only when nothing runs (kubelet since 1.27). */
+  /** Returns {@code status.phase}, which is terminal only when nothing runs, as in kubelet since 1.27. */
   public PodPhase phase() {
     if (stage instanceof Ended(var cause, _)) {
       boolean finished = !(cause instanceof FailedByNode) && mains().allMatch(ContainerRun::hasSucceeded)
@@ -145,7 +145,7 @@ public record PodRun(
     return inits().anyMatch(each -> each.is(ContainerRole.INIT) && !each.hasSucceeded());
   }
 
-  /** Whether its main containers may run, or did: a sidecar that is started again takes nothing back. */
+  /** Whether the main containers may run or have run. The restart of a sidecar does not reset this. */
   boolean isInitialized() {
     return mains().anyMatch(ContainerRun::hasRun) || inits().allMatch(each -> each.is(ContainerRole.SIDECAR)
         ? each.isStarted() || each.last().isPresent()

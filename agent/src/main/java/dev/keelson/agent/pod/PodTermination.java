@@ -46,7 +46,7 @@ final class PodTermination {
           switch (afterExit) {
             case STAY_TERMINATED -> mutableRun.put(ended.in(new Terminated()));
             case REPLACEMENT -> mutableRun.put(ended.in(new RestartBackOff(mutableRun.now)));
-            // From the end before, so that what fails rarely never waits.
+            // The backoff counts from the previous exit, so a container that rarely fails restarts at once.
             case RETRY -> after(mutableRun, ended, afterProbe(mutableRun, run, exited.end().exitCode()),
                 run.last().map(Termination::finishedAt).orElse(mutableRun.now));
           }
@@ -62,7 +62,7 @@ final class PodTermination {
     return run.ended(Termination.of(end, live.startedAt(), mutableRun.now, id));
   }
 
-  /** A container that failed a probe has failed, also if it then exits with code 0. */
+  /** A container that failed a probe has failed, even if it then exits with code 0. */
   private static RestartAction afterProbe(MutableRun mutableRun, ContainerRun run, int exitCode) {
     return run.spec().rule(exitCode).orElse(isRetried(mutableRun, run) ? RestartAction.RESTART : RestartAction.NONE);
   }
@@ -71,7 +71,7 @@ final class PodTermination {
     return run.spec().restartPolicy(mutableRun.spec.restartPolicy()) != RestartPolicy.NEVER;
   }
 
-  /** A crash delay counts from {@code since}. */
+  /** Applies the restart action after an exit. The backoff counts from {@code since}. */
   private static void after(MutableRun mutableRun, ContainerRun run, RestartAction action, Instant since) {
     switch (mutableRun.stage instanceof Stopping ? RestartAction.NONE : action) {
       case NONE -> mutableRun.put(run.in(new Terminated()));
@@ -80,7 +80,7 @@ final class PodTermination {
     }
   }
 
-  /** Until it is started again: the first time at once, then ever longer after {@code since}. */
+  /** Schedules a restart: the first at once, later ones with a growing delay after {@code since}. */
   static void backOff(MutableRun mutableRun, ContainerRun run, Instant since) {
     var delay = run.crashes().at(mutableRun.now);
     var due = since.plus(delay.delay());
@@ -96,7 +96,7 @@ final class PodTermination {
         .formatted(run.name(), mutableRun.spec.name(), mutableRun.spec.namespace(), mutableRun.spec.uid()));
   }
 
-  /** Kubelet says so of what is started again, and of nothing else. */
+  /** Stops the container. As in kubelet, the event announces a restart only if the restart policy allows one. */
   static void probeFailed(MutableRun mutableRun, Signal.ProbeFailed probeFailed) {
     mutableRun.container(probeFailed.container()).ifPresent(run -> {
       if (run.state() instanceof Running live && !(mutableRun.stage instanceof Stopping)) {
@@ -135,8 +135,8 @@ final class PodTermination {
   }
 
   /**
-   * Main containers are stopped together, then sidecars one after another, the last one first. Their preStop hooks do
-   * not wait for that: see {@link PodRun#killAt}.
+   * Stops the main containers together, then the sidecars one by one in reverse order. The sidecars' preStop hooks
+   * start earlier: see {@link PodRun#killAt}.
    *
    * @return whether all have stopped
    */
@@ -156,7 +156,7 @@ final class PodTermination {
     return true;
   }
 
-  /** What has not been started, or not again, will not be. */
+  /** Cancels a pending start or restart. */
   private static ContainerRun giveUp(ContainerRun run) {
     return switch (run.state()) {
       case Idle _, PullingImage _, ImagePullFailed _, ImagePullBackOff _, CreateFailed _, RestartBackOff _ ->
@@ -165,12 +165,12 @@ final class PodTermination {
     };
   }
 
-  /** A container that is being started is stopped when it runs. */
+  /** Whether the container runs or is being created; in the latter case it can be stopped only once it runs. */
   static boolean isBusy(ContainerRun run) {
     return run.isAlive() || run.state() instanceof Creating;
   }
 
-  /** A container that is already being stopped is only asked again with a shorter grace period. */
+  /** Repeats the request for a terminating container only if the grace period has become shorter. */
   private static void stopContainer(MutableRun mutableRun, ContainerRun run, Instant killAt) {
     var left = Duration.between(mutableRun.now, killAt);
     var stop = new Action.StopContainer(run.spec(), left.isNegative() ? Duration.ZERO : left);
@@ -192,7 +192,7 @@ final class PodTermination {
     }
   }
 
-  /** A main container that never ran gets the status of one whose result is unknown. */
+  /** Marks the main containers as terminated. Those that never ran get the reason ContainerStatusUnknown. */
   private static void settle(MutableRun mutableRun) {
     boolean initialized = mutableRun.step().run().isInitialized();
     for (var run : List.copyOf(mutableRun.containers)) {

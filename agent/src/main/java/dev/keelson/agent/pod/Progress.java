@@ -19,7 +19,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Set;
 
-/** Starts the containers of a pod: init containers one after another, then the main ones; and restarts failed ones. */
+/** Starts the containers of a pod: init containers one after another, then the main ones. Also retries failures. */
 final class Progress {
   private Progress() {}
 
@@ -95,7 +95,7 @@ final class Progress {
     }
   }
 
-  /** Nothing waits longer than the longest delay: if it seems to, the clock was set back. */
+  /** A deadline beyond the longest backoff also counts as due, because the clock must have been set back. */
   static boolean isDue(Instant due, Instant now) {
     return !now.isBefore(due) || due.isAfter(now.plus(RetryDelay.LONGEST));
   }

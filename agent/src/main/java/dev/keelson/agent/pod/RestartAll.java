@@ -26,7 +26,7 @@ public final class RestartAll {
 
   private RestartAll() {}
 
-  /** After the exit of {@code trigger}, whose crash delay applies to the whole pod. */
+  /** Begins the restart after the exit of {@code trigger}, whose crash backoff applies to the whole pod. */
   static void begin(MutableRun mutableRun, ContainerRun trigger) {
     if (!(mutableRun.stage instanceof Initializing || mutableRun.stage instanceof Initialized)) {
       mutableRun.put(trigger.in(new Terminated()));

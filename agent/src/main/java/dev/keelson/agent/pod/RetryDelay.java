@@ -7,7 +7,7 @@ import java.time.Instant;
 /**
  * The delay before something that failed is tried again: 10 s, 20 s ... 300 s.
  *
- * @param failures in a row
+ * @param failures the number of consecutive failures
  * @param since when the delay last grew
  */
 public record RetryDelay(int failures, Instant since) {
@@ -19,17 +19,17 @@ public record RetryDelay(int failures, Instant since) {
 
   static final RetryDelay NONE = new RetryDelay(0, Instant.EPOCH);
 
-  /** Zero before the first failure. */
+  /** Returns zero before the first failure. */
   public Duration delay() {
     return failures == 0 ? Duration.ZERO : BACKOFF.after(failures);
   }
 
-  /** The next delay, counted from an attempt that begins now. */
+  /** Returns the next delay, counted from an attempt that begins now. */
   RetryDelay next(Instant now) {
     return new RetryDelay(failures + 1, now);
   }
 
-  /** This delay, or none if the last failure is long ago. */
+  /** Returns this delay, or none if the last failure was long ago. */
   RetryDelay at(Instant now) {
     return now.isAfter(since.plus(FORGOTTEN_AFTER)) ? NONE : this;
   }

@@ -3,35 +3,35 @@ package dev.keelson.agent.pod;
 import java.time.Instant;
 import java.util.Optional;
 
-/** The states of a container, which follow one another unless something fails. */
+/** The states of a container, in the order in which it passes through them. */
 public sealed interface RunState {
-  /** Its turn has not come. */
+  /** The container is waiting for its turn to start. */
   record Idle() implements RunState {}
 
-  /** The runtime was asked for the image. */
+  /** The image has been requested from the runtime. */
   record PullingImage() implements RunState {}
 
-  /** The image could not be had; this is shown until {@code until}. */
+  /** The pull failed; the status shows the failure until {@code until}. */
   record ImagePullFailed(String image, String reason, String message, Instant until) implements RunState {}
 
-  /** The image is asked for again at {@code until}. */
+  /** The pull is retried at {@code until}. */
   record ImagePullBackOff(String image, String message, Instant until) implements RunState {}
 
   /**
-   * The runtime was asked to start it.
+   * The runtime is creating and starting the container.
    *
    * @param startedAt present while its process runs and its postStart hook has not ended
    */
   record Creating(Optional<Instant> startedAt) implements RunState {}
 
-  /** It could not be started; this is shown until {@code until}. */
+  /** The start failed; the status shows the failure until {@code until}. */
   record CreateFailed(String reason, String message, Instant until) implements RunState {}
 
   /**
-   * It runs.
+   * The container runs.
    *
    * @param started whether its startup probe has passed
-   * @param ready what its readiness probe says, from when it has started
+   * @param ready the result of its readiness probe, which counts only once it has started
    */
   record Running(Instant startedAt, boolean started, boolean ready) implements RunState {
     boolean isReady() {
@@ -39,20 +39,19 @@ public sealed interface RunState {
     }
   }
 
-  /** It runs and has been asked to stop; it will be killed at {@code killAt}. */
+  /** The container is being stopped, and will be killed at {@code killAt}. */
   record Terminating(Running was, Instant killAt, AfterExit afterExit) implements RunState {}
 
-  /** It ended, and is started again at {@code until}. */
+  /** The container has exited, and restarts at {@code until}. */
   record RestartBackOff(Instant until) implements RunState {}
 
-  /** It ended, and is not started again. */
+  /** The container has exited, and will not restart. */
   record Terminated() implements RunState {}
 
   /** What happens to a container after it was stopped. */
   enum AfterExit {
-    /** It stays ended. */
     STAY_TERMINATED,
-    /** It is started at once, as what it is asked to be now. */
+    /** It restarts at once, with its current spec. */
     REPLACEMENT,
     /** It has failed: its rules and its restart policy decide. */
     RETRY

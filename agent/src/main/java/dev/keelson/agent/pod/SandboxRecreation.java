@@ -47,10 +47,10 @@ final class SandboxRecreation {
   }
 
   /**
-   * For a new sandbox. Containers that have completed are not run again, except init containers, because their results
-   * may be lost.
+   * Resets a container for a new sandbox. Containers that have completed are not run again, except init containers,
+   * because their results may be lost.
    *
-   * @param all whether a rule restarts all containers, also completed ones
+   * @param all whether a rule restarts all containers, even completed ones
    */
   static ContainerRun anew(ContainerRun run, boolean all, RestartPolicy policy) {
     boolean kept = switch (run.spec().role()) {

@@ -13,7 +13,7 @@ public sealed interface Signal {
   /** The pod's object has changed; also sent when it is being deleted. */
   record SpecChanged(RunSpec spec) implements Signal {}
 
-  /** The pod's sandbox is there, with its addresses. */
+  /** The pod's sandbox is ready, with its addresses. */
   record SandboxCreated(List<String> addresses) implements Signal {
     public SandboxCreated {
       addresses = List.copyOf(addresses);
@@ -33,12 +33,12 @@ public sealed interface Signal {
   /** The image is not on the node, and the runtime has begun to pull it. */
   record PullStarted(String container) implements Signal {}
 
-  /** The image is there; {@code pull} is empty when it was there before. */
+  /** The image is present; {@code pull} is empty if no pull was needed. */
   record ImagePulled(String container, Optional<Pull> pull) implements Signal {}
 
   /** How long a pull took, and the size of the image. */
   record Pull(Duration time, long imageBytes) {
-    /** The message of the event {@code Pulled}. */
+    /** Returns the message of the event {@code Pulled}. */
     public static String describe(String image, Optional<Pull> pull) {
       return pull.map(done -> "Successfully pulled image \"%s\" in %s (%<s including waiting). Image size: %d bytes."
           .formatted(image, GoDuration.format(done.time.truncatedTo(ChronoUnit.MILLIS)), done.imageBytes))
@@ -49,7 +49,7 @@ public sealed interface Signal {
   /**
    * The pull failed.
    *
-   * @param reason for the status: {@code ErrImagePull}, {@code InvalidImageName} ...
+   * @param reason the reason in the status: {@code ErrImagePull}, {@code InvalidImageName} ...
    * @param volumeImage present if it was the image of a volume, not the container's own
    */
   record PullFailed(String container, String reason, String message, Optional<String> volumeImage) implements Signal {
@@ -64,8 +64,8 @@ public sealed interface Signal {
   /**
    * The container could not be started.
    *
-   * @param reason as status has it: {@code CreateContainerConfigError}, {@code CreateContainerError} or {@code
-   *     RunContainerError}
+   * @param reason the reason in the status: {@code CreateContainerConfigError}, {@code CreateContainerError} or
+   *     {@code RunContainerError}
    * @param instance present if it was created, so that it has an id and a log
    */
   record StartFailed(String container, String reason, String message, Optional<Instance> instance) implements Signal {
@@ -80,38 +80,38 @@ public sealed interface Signal {
   /** The container ran, but its postStart hook failed, so it was stopped. Comes instead of {@link Started}. */
   record PostStartFailed(String container, String message, Instance instance, End end) implements Signal {}
 
-  /** A container that ran before the agent did was created from this image, as the pod named it then. */
+  /** A container that is older than this agent was created from this image, as the pod's spec named it then. */
   record ImageFound(String container, String image) implements Signal {}
 
-  /** The pod has another size, which the container's {@code resizePolicy} applies by a restart. */
+  /** The pod was resized, and the container's {@code resizePolicy} requires a restart. */
   record ResizeNeedsRestart(String container) implements Signal {}
 
-  /** It ended, by itself or because it was stopped. Also the answer for a container that no longer exists. */
+  /** The container exited or was stopped. Also sent for a container that no longer exists. */
   record Exited(String container, End end) implements Signal {}
 
-  /** Its startup probe has passed. Not sent without such a probe: the container has started when it runs. */
+  /** The startup probe has passed. A container without one counts as started as soon as it runs. */
   record StartupProbePassed(String container) implements Signal {}
 
-  /** What its readiness probe says. */
+  /** The result of the container's readiness probe. */
   record Probed(String container, boolean ready) implements Signal {}
 
   /**
    * A probe has reached its failure threshold.
    *
    * @param probe {@code liveness} or {@code startup}
-   * @param message what the probe said last
-   * @param grace the probe's own, if it has one
+   * @param message the probe's last output
+   * @param grace the probe's own grace period, if it has one
    */
   record ProbeFailed(String container, String probe, String message, Optional<Duration> grace) implements Signal {}
 
-  /** The sandbox is gone, or useless; containers may run on without it. */
+  /** The sandbox is gone or broken; its containers may still be running. */
   record SandboxLost() implements Signal {}
 
-  /** The answer to {@link Action.RemoveSandbox}: nothing of the pod is left. */
+  /** The result of {@link Action.RemoveSandbox}: nothing of the pod is left. */
   record SandboxRemoved() implements Signal {}
 
   /**
-   * The node does not take the pod ({@code OutOfcpu} ...) or does not keep it ({@code Evicted}).
+   * The node rejects the pod ({@code OutOfcpu} ...) or evicts it ({@code Evicted}).
    *
    * @param graceMax limits the pod's own grace period
    */
@@ -124,7 +124,7 @@ public sealed interface Signal {
     }
   }
 
-  /** The machine is shutting down. The pod gets its own grace period, but at most this one. */
+  /** The machine is shutting down. The pod gets its own grace period, but at most {@code graceMax}. */
   record NodeShutdown(Duration graceMax) implements Signal {}
 
   /** Time has passed. */

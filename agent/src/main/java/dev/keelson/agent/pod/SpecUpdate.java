@@ -40,7 +40,7 @@ final class SpecUpdate {
     }
   }
 
-  /** Of a pod that runs nothing else can be added. */
+  /** Only ephemeral containers can be added to an existing pod. */
   private static void join(MutableRun mutableRun, ContainerRun run) {
     if (run.is(ContainerRole.EPHEMERAL) && !(mutableRun.stage instanceof Ended)) {
       mutableRun.containers.add(run);
@@ -55,22 +55,20 @@ final class SpecUpdate {
     }
   }
 
-  /**
-   * A container that is just being started has its old image. Once it has started, it is restarted with the new one.
-   */
+  /** Applies a change of the image that was deferred while the container was being created. */
   static void catchUp(MutableRun mutableRun, String container) {
     mutableRun.spec.containers().stream().filter(asked -> asked.name().equals(container)).forEach(
         asked -> mutableRun.container(container).ifPresent(run -> take(mutableRun, run, asked)));
   }
 
-  /** The pod may have got another image while no agent was there to see it. */
+  /** The pod's image may have been changed while no agent was running. */
   static void imageFound(MutableRun mutableRun, Signal.ImageFound found) {
     mutableRun.container(found.container())
         .filter(run -> run.state() instanceof Running && !run.spec().image().equals(found.image()))
         .ifPresent(run -> mutableRun.put(otherImage(mutableRun, run)));
   }
 
-  /** A container that runs is replaced, one that was delayed tries at once. */
+  /** Handles a new image: a running container is replaced, and one in backoff is retried at once. */
   private static ContainerRun otherImage(MutableRun mutableRun, ContainerRun run) {
     return switch (run.state()) {
       case Running live -> replace(mutableRun, run, live, "definition changed, will be restarted");

@@ -5,7 +5,7 @@ import java.util.Set;
 
 /** The phases of a pod on its node. Only RecreatingSandbox and Restarting lead back to an earlier one. */
 public sealed interface Stage {
-  /** Its sandbox is being made. */
+  /** The sandbox is being created. */
   record Preparing() implements Stage {}
 
   /**
@@ -19,7 +19,7 @@ public sealed interface Stage {
     }
   }
 
-  /** Its main containers run, are started, or started again. */
+  /** The init containers have completed, and the main containers may run. */
   record Initialized() implements Stage {}
 
   /**
@@ -51,7 +51,7 @@ public sealed interface Stage {
   /**
    * Nothing runs any more.
    *
-   * @param cleared whether its sandbox, volumes and groups are gone too
+   * @param cleared whether its sandbox, volumes and cgroups are gone too
    */
   record Ended(Cause cause, boolean cleared) implements Stage {
     Ended(Cause cause) {
@@ -59,7 +59,7 @@ public sealed interface Stage {
     }
   }
 
-  /** Why a pod ends. */
+  /** Why a pod terminates. */
   sealed interface Cause {
     /** Its containers have finished. */
     record Finished() implements Cause {}

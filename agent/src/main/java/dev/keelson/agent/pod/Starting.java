@@ -16,7 +16,7 @@ final class Starting {
   private static final String RUN_FAILED = "RunContainerError";
   private static final String HOOK_FAILED = "PostStartHookError";
 
-  /** Constant, because a missing Secret or image may appear at any time. */
+  /** The retry delay does not grow, because a missing Secret or image may appear at any time. */
   private static final Duration RETRY = Duration.ofSeconds(10);
 
   /** How long the status shows a failure before it shows the back-off. */
@@ -126,7 +126,7 @@ final class Starting {
     return run.delayed(run.crashes(), run.failures().at(mutableRun.now).next(mutableRun.now));
   }
 
-  /** Without a readiness probe it is ready as soon as it runs. */
+  /** A container without a readiness probe is ready as soon as it runs. */
   static void began(MutableRun mutableRun, Signal.Started began) {
     mutableRun.container(began.container()).filter(run -> run.state() instanceof Creating).ifPresent(run -> {
       var ready = !run.spec().definition().hasReadinessProbe();

@@ -39,7 +39,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code keelson agent}: this machine as a node. */
+/** {@code keelson agent}: runs this machine as a node. */
 @Command(
     name = "agent",
     mixinStandardHelpOptions = true,
@@ -54,8 +54,8 @@ public final class AgentCommand implements Callable<Integer> {
   public static final String DEFAULT_PORT = "10250";
 
   /**
-   * May read everything about the pod network: all nodes, services, policies, and the addresses of pods. The node's
-   * own user can only read its own objects, as in Kubernetes.
+   * The service account that may read everything about the pod network: all nodes, services, policies, and the
+   * addresses of pods. The node's own user can only read its own objects, as in Kubernetes.
    */
   private static final Account NETWORK_READER =
       new Account(new ObjectKey(Names.NODE_AGENTS.namespace(), Names.NODE_AGENTS.name()), "kubelet", false);

@@ -24,8 +24,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The agent as a service: its messages to systemd, its health port, and what it does when it is stopped. The starting
- * thread, the pods' loop and the shutdown hook all use it.
+ * Runs the agent as a system service: notifies systemd, serves the health port, and handles the stop signal.
+ * Thread-safe: the main thread, the pods' loop and the shutdown hook all use it.
  */
 final class AgentLife {
   private static final Logger LOG = LoggerFactory.getLogger(AgentLife.class);
@@ -150,7 +150,10 @@ final class AgentLife {
     }
   }
 
-  /** The agent may exit before it sees its node NotReady, and the kernel would answer for them until the power-off. */
+  /**
+   * The agent may exit before it sees its node NotReady, and the kernel would answer ARP for those addresses until the
+   * power-off.
+   */
   private static void releaseAddresses() throws InterruptedException {
     try {
       BalancerRemoval.remove(Tools.HERE);

@@ -9,7 +9,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** Collects the metrics of the agent's parts as they start. Any thread. */
+/** Collects the metrics of the agent's parts as they start. Thread-safe. */
 final class AgentMetrics {
   private final ClientMetrics requests = new ClientMetrics();
   private final List<Supplier<List<Family>>> parts = new CopyOnWriteArrayList<>();
@@ -26,7 +26,7 @@ final class AgentMetrics {
     return withProcess(parts.stream().flatMap(part -> part.get().stream()).toList());
   }
 
-  /** These metrics, and those that every Kubernetes program has. */
+  /** Adds the metrics that every Kubernetes program has. */
   List<Family> withProcess(List<Family> families) {
     return Stream.of(families, new ProcessMetrics().families(), requests.families(), List.of(BuildInfo.family()))
         .flatMap(List::stream).toList();

@@ -15,13 +15,13 @@ import java.util.OptionalInt;
 import java.util.function.Supplier;
 
 /**
- * Settings of an agent.
+ * The settings of an agent.
  *
- * @param data where everything of it is: papers, pods' volumes, images
- * @param addresses of the node, by which others reach it: one, or one of each kind of IP
- * @param runtime the socket of a container runtime that somebody else looks after
- * @param imageDirectory contains image archives
- * @param manifests of static pods
+ * @param data the data directory, with credentials, pod volumes and images
+ * @param addresses the node's IP addresses, at most one per IP family
+ * @param runtime the socket of an external container runtime
+ * @param imageDirectory the directory of image archives
+ * @param manifests the directory of static pod manifests
  * @param flags the values of all flags, without credentials
  */
 record AgentSettings(
@@ -34,22 +34,20 @@ record AgentSettings(
     addresses = List.copyOf(addresses);
   }
 
-  /** The usual one. */
+  /** Returns the primary address. */
   String address() {
     return addresses.getFirst();
   }
 
-  /** All but {@code options} are for a containerd of our own. */
+  /** The container runtime's settings. All but {@code options} apply only to the agent's own containerd. */
   record Containers(
       String pauseImage, String ociRuntime, RegistryHosts registries, DropIns dropIns, RuntimeOptions options) {}
 
   /**
-   * What the node needs to know of its cluster.
+   * The settings that concern the cluster.
    *
-   * @param kubeconfigs of its servers
-   * @param dns the address of cluster DNS, on this node too; empty for none
-   * @param proxyMode which kind of rules the proxy writes
-   * @param chains their layout in the mode iptables
+   * @param dns the address of cluster DNS, which this node serves too; empty for none
+   * @param chains the layout of the proxy's chains in iptables mode
    */
   record Cluster(List<Path> kubeconfigs, KnownServers servers, String dns, String domain, NodeResolvers resolvers,
       ProxySettings.Mode proxyMode, Layout chains, OptionalInt podMtu) {}

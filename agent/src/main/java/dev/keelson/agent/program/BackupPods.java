@@ -11,7 +11,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 
-/** The node's pods, for backups of their volumes. */
+/** Gives volume backups access to the node's pods. */
 record BackupPods(PodNode node, PodDependencies equipment) implements PodControl {
   @Override
   public List<Pod> active() {

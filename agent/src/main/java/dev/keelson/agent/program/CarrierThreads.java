@@ -13,7 +13,7 @@ final class CarrierThreads {
 
   private CarrierThreads() {}
 
-  /** Not by the system property, with which the scheduler would allocate and scan that many queues even at rest. */
+  /** Avoids the system property, with which the scheduler would allocate and scan that many queues even at rest. */
   static void growOnDemand() {
     ManagementFactory.getPlatformMXBean(VirtualThreadSchedulerMXBean.class).setParallelism(MAX);
   }

@@ -81,7 +81,7 @@ final class CgroupFlags {
           return text.strip();
         }
       } catch (InvalidValue _) {
-        // Reported like a negative one.
+        // Reported below, like a negative quantity.
       }
       throw new TypeConversionException("\"" + text + "\" is not a quantity of 0 or more; write it like 500m or 1Gi");
     }

@@ -32,7 +32,10 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
-/** Everything that connects pods: network, services, policies and DNS of a node. */
+/**
+ * Starts the node's networking: pod network, service proxy, network policies and load balancer addresses. The thread
+ * "start" calls it.
+ */
 final class Connections {
   /** The default directory of container runtimes for network configurations. */
   static final Path NETWORKS = Path.of("/etc/cni/net.d");
@@ -71,7 +74,7 @@ final class Connections {
     dns.follow(nodes, settings.name());
     var services = dns.services();
     var cluster = settings.cluster();
-    var _ = services.listen(key -> { // ends with the book
+    var _ = services.listen(key -> { // never unsubscribed: it lives as long as the services
       if (key.equals(ClusterAddresses.SERVERS)) {
         cluster.servers().update(services.slices(key));
       }

@@ -28,7 +28,7 @@ record ExternalAddresses(List<InetAddress> addresses) {
     return addresses.stream().map(IpSyntax::text).toList();
   }
 
-  /** Those that no other node reports. The cluster does not certify an address that nodes share. */
+  /** Returns the addresses that no other node reports. The cluster does not certify an address that nodes share. */
   List<InetAddress> exclusive(String self, Collection<Node> nodes) {
     return addresses.stream().filter(address -> nodes.stream().noneMatch(node -> !node.name().equals(self)
         && (NodeIps.external(node).contains(address) || NodeIps.internal(node).contains(address)))).toList();

@@ -9,8 +9,8 @@ import java.util.function.LongSupplier;
 
 /**
  * A clock that never goes back. When the machine's clock is set back, this one runs at half speed until the other has
- * caught up. Otherwise everything that waits for a time, such as heartbeats and probes, would stop until then. Any
- * thread.
+ * caught up. Otherwise everything that waits for a time, such as heartbeats and probes, would stop until then.
+ * Thread-safe.
  */
 final class ForwardClock implements InstantSource {
   /** The clock that all parts of an agent share. */

@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code keelson hollow}: nodes whose containers are simulated. */
+/** {@code keelson hollow}: runs nodes whose containers are simulated. */
 @Command(
     name = "hollow",
     mixinStandardHelpOptions = true,
@@ -41,7 +41,7 @@ import picocli.CommandLine.Option;
     footer = {"", "Example: keelson hollow --nodes=100 --kubeconfig=/var/lib/keelson/pki/admin.conf"})
 public final class HollowCommand implements Callable<Integer> {
   private static final Logger LOG = LoggerFactory.getLogger(HollowCommand.class);
-  /** Pods and heartbeats may each use this many, and a connection carries 64. */
+  /** Pod reports and heartbeats may each have this many requests in flight, and a connection carries 64. */
   private static final int IN_FLIGHT_PER_CONNECTION = 32;
 
   @Option(names = "--nodes", paramLabel = "COUNT", defaultValue = "1",

@@ -71,7 +71,7 @@ public final class LifeFlags {
   }
 
   /**
-   * Empty if the graceful shutdown is disabled.
+   * Returns empty if the graceful shutdown is disabled.
    *
    * @throws UserError if the two flags contradict each other
    */

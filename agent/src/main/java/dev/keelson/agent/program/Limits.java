@@ -16,13 +16,13 @@ import java.util.Map;
 /**
  * How much of a machine pods may use.
  *
- * @param podPidsMax processes and threads of each pod; no limit unless it is positive
- * @param reserved by resource, for the system and this program
- * @param sysctls that pods may set
+ * @param podPidsMax the limit of processes and threads per pod; none unless it is positive
+ * @param reserved the resources reserved for the system and the agent
+ * @param sysctls the sysctls that pods may set
  */
 record Limits(
     int podsMax, long podPidsMax, Map<String, Quantity> reserved, EvictionPolicy eviction, Sysctls sysctls) {
-  /** Linux's PID_MAX_LIMIT: it refuses a higher limit for a control group, so no pod would start. */
+  /** Linux's PID_MAX_LIMIT: the kernel refuses a higher limit for a cgroup, so no pod would start. */
   private static final long PIDS_MAX = 4 << 20;
 
   /**

@@ -19,7 +19,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The routes of this machine.
+ * Finds the source addresses of this machine's routes, to detect the node's address.
  *
  * @param servers the hosts of the API servers
  */

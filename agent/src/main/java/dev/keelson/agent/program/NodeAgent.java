@@ -109,7 +109,10 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Creates and connects all parts of a node's agent. */
+/**
+ * Creates and connects all parts of a node's agent. The thread "start" starts them, while the main thread waits in
+ * {@link #run} for a fatal error.
+ */
 final class NodeAgent {
   private static final Logger LOG = LoggerFactory.getLogger(NodeAgent.class);
 
@@ -206,7 +209,7 @@ final class NodeAgent {
     var volumes = NodeVolumes.recover(settings, cluster, new BackupPods(node, equipment));
     statics.start(node::podChanged);
 
-    // From here on the cluster or its saved state is needed. It may be one of the static pods that serves it.
+    // The remaining steps need the API or the saved state. Static pods start first, as one may serve the API.
     boolean online = awaitCluster(heartbeats, reports, equipment, events, nodes);
     var network = new Connections(settings, offline.client(cluster), random, events, readiness, fault::complete,
         offline.current()).open(networkSettings(), nodes, names, selfTest, parts, metrics);
@@ -301,7 +304,7 @@ final class NodeAgent {
     }
   }
 
-  /** Only of our own containerd: where another one is used, its shims are no concern of the agent. */
+  /** Applies only to the agent's own containerd, because the shims of an external one are not the agent's. */
   private void endOldShims(Path socket, Cri cri, CriContents contents) {
     if (settings.runtime().isEmpty()) {
       cri.onRemoved(parts.add(OldShims.start(socket, contents::sandboxIds, ForwardClock.SYSTEM))::removed);
@@ -356,7 +359,7 @@ final class NodeAgent {
         settings.containers().pauseImage(), settings.containers().ociRuntime(), settings.containers().registries())
         .withPlugins(cni.plugins()).withSystemdCgroup(cgroups.isSystemd())
         .withDropIns(settings.containers().dropIns());
-    Tools.HERE.run(config.ociRuntime(), "--version"); // containerd would only say with each pod that it is missing
+    Tools.HERE.run(config.ociRuntime(), "--version"); // fails early, instead of once for each pod
     var noProxy = NoProxy.of(settings.addresses(), settings.cluster().dns());
     parts.add(Containerd.start(config, noProxy, settings.data().resolve("containerd.log")));
     ToolPaths.HERE.create(config.socket());
@@ -380,7 +383,10 @@ final class NodeAgent {
         .map(refusal -> new Signal.PodRejected(refusal.reason(), refusal.message()));
   }
 
-  /** A node that was deleted and registers again may get another pod network. Before the network is configured. */
+  /**
+   * A node that was deleted and registers again may get another pod network. Must be called before the network is
+   * configured.
+   */
   private void followPodNetwork(TypedInformer<Node> nodes, PodNode node) {
     var before = FormerNetworks.configured(Connections.NETWORKS);
     var _ = nodes.listen((_, after) -> after.filter(object -> object.name().equals(settings.name()))

@@ -29,7 +29,7 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What an agent records at its start for {@link NodeReset}. */
+/** Records the machine's state before the agent changes it, so that {@link NodeReset} can restore it. */
 record NodeBaseline(Baseline stored) {
   static final Path RUN = Path.of("/run/keelson");
   /** A link to the data directory of the last agent, which may have been started without a configuration file. */
@@ -55,7 +55,7 @@ record NodeBaseline(Baseline stored) {
     return new PodsMount(new NativeLinux(), PluginDirectories.HERE, RUN.resolve("mounts"));
   }
 
-  /** Must run before the agent changes anything. What is recorded already is kept. */
+  /** Must run before the agent changes anything. Existing records are kept. */
   static void record(AgentSettings settings) throws IOException, InterruptedException {
     try {
       update(settings);
@@ -95,7 +95,7 @@ record NodeBaseline(Baseline stored) {
     var paths = new ArrayList<>(SHARED);
     paths.addAll(PluginDirectories.HERE.paths());
     for (var directory : PodNetwork.isConfigured(Connections.NETWORKS) ? List.<Path>of() : LOG_DIRECTORIES) {
-      paths.addAll(OwnedFiles.entries(directory)); // otherwise they are from an agent of an earlier release
+      paths.addAll(OwnedFiles.entries(directory)); // on an existing node, the logs are the agent's own
     }
     return paths.stream().filter(path -> scope(path).equals(Scope.BOOT) == ofBoot)
         .filter(path -> Files.exists(path, LinkOption.NOFOLLOW_LINKS)).map(Path::toString).toList();
@@ -107,7 +107,7 @@ record NodeBaseline(Baseline stored) {
 
   private static List<String> rules() throws IOException, InterruptedException {
     if (Files.exists(Connections.DNS_HANDOVER) || Files.exists(NodeAgent.CONTAINERD_STATE)) {
-      return List.of(); // they are from an agent of an earlier release
+      return List.of(); // the rules are from an agent of an earlier release
     }
     try {
       return TableRemoval.present(Tools.HERE);
@@ -120,7 +120,7 @@ record NodeBaseline(Baseline stored) {
     return stored.has(Scope.DISK);
   }
 
-  /** The shared paths that are known not to have existed before the node, children first. */
+  /** Returns the shared paths that are known not to have existed before the node, children first. */
   List<Path> newPaths() {
     return SHARED.stream().filter(path -> stored.has(scope(path)) && !had(path)).toList();
   }

@@ -26,7 +26,7 @@ final class NodeCgroups {
 
   private final AgentSettings settings;
   private final DriverChoice choice;
-  /** Empty with {@code --runtime-endpoint}. */
+  /** The driver of the agent's own containerd; empty with {@code --runtime-endpoint}. */
   private final Optional<CgroupDriver> own;
 
   /** Changes nothing yet. Throws with cause and remedy if this machine cannot run pods with these settings. */
@@ -37,12 +37,12 @@ final class NodeCgroups {
         ? Optional.empty() : Optional.of(choice.forOwnRuntime(settings.containers().ociRuntime()));
   }
 
-  /** For the configuration of the agent's own containerd. */
+  /** Whether the agent's own containerd uses the systemd driver. */
   boolean isSystemd() {
     return own.equals(Optional.of(CgroupDriver.SYSTEMD));
   }
 
-  /** Everything that pods may not use. */
+  /** Returns the resources that pods may not use. */
   Reserve reserve(LinuxMachine machine) throws IOException {
     var capacity = new HashMap<>(machine.capacity(settings.limits().podsMax()));
     capacity.put("pid", Long.toString(machine.processesMax()));

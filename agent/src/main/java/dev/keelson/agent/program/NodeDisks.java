@@ -21,7 +21,7 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Finds the file systems of images and logs, and adds a full one of logs to the node's pressures. Any thread. */
+/** Finds the file systems of images and logs, and reports disk pressure if that of the logs is full. Thread-safe. */
 final class NodeDisks {
   private static final Logger LOG = LoggerFactory.getLogger(NodeDisks.class);
 
@@ -34,7 +34,7 @@ final class NodeDisks {
     this.pressed = pressed;
   }
 
-  /** A directory on the runtime's image file system, or {@code data} if that is not visible here. */
+  /** Returns a directory on the runtime's image file system, or {@code data} if that is not visible here. */
   static Path images(Cri cri, Path data) {
     try {
       return cri.images().directory().filter(Files::isDirectory).orElse(data);

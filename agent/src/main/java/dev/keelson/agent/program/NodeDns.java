@@ -24,11 +24,11 @@ import java.util.random.RandomGenerator;
 
 /**
  * Cluster DNS on this node, and the services that it shares with the proxy. It starts before an API server has
- * answered, because static pods need outside names.
+ * responded, because static pods need external names.
  *
  * @param settings empty without cluster DNS
- * @param server empty likewise
- * @param firstStart completes when the server knows the services; empty if that of an earlier agent still runs
+ * @param server empty without cluster DNS
+ * @param firstStart completes when the server knows the services; empty if the server of an earlier agent still runs
  */
 record NodeDns(ServiceBook services, Optional<DnsSettings> settings, Optional<DnsSwitch> server,
     Optional<CompletableFuture<Void>> firstStart) {
@@ -65,7 +65,7 @@ record NodeDns(ServiceBook services, Optional<DnsSettings> settings, Optional<Dn
     });
   }
 
-  /** Completes when the server answers, or there is none. */
+  /** Completes when the server is listening, or at once if there is none. */
   CompletableFuture<Void> listening() {
     return server.map(DnsSwitch::listening).orElse(CompletableFuture.completedFuture(null));
   }
@@ -74,7 +74,7 @@ record NodeDns(ServiceBook services, Optional<DnsSettings> settings, Optional<Dn
     return settings.map(DnsSettings::address);
   }
 
-  /** Says whether the cluster has DNS pods of its own at present. */
+  /** Returns a check of whether the cluster has DNS pods of its own at present. */
   BooleanSupplier replacement() {
     return address().<BooleanSupplier>map(own -> new DnsReplacement(services, own.getAddress()))
         .orElse(() -> false);

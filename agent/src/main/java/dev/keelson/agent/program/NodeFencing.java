@@ -11,7 +11,7 @@ import dev.keelson.orchestrator.client.event.EventRecorder;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/** Connects fencing to this machine. */
+/** Sets up pod fencing with this machine's guard process and watchdog. */
 final class NodeFencing {
   static final Path DIRECTORY = NodeBaseline.RUN.resolve("fencing");
 

@@ -29,7 +29,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
-/** Keeps a node usable while it runs pods: garbage collection and eviction. */
+/** Starts garbage collection, eviction and usage statistics. The thread "start" calls it. */
 final class NodeMaintenance {
   private final AgentSettings settings;
   private final PodDependencies podDependencies;
@@ -48,7 +48,7 @@ final class NodeMaintenance {
   }
 
   /**
-   * Starts. Every pod of the API must be known.
+   * Starts garbage collection and eviction. Every pod of the API must be known.
    *
    * @param pressed is called with the resources that are short, whenever they change
    */
@@ -67,7 +67,7 @@ final class NodeMaintenance {
     metrics.add(evictor::metrics);
   }
 
-  /** The part of {@link #start} that is safe while pods are unknown. */
+  /** Starts only log rotation, which is safe while pods are unknown. */
   GarbageCollector rotateLogs(Path logs) {
     return GarbageCollector.rotateLogs(
         runtimeContents, podDependencies.cgroups(), gauge, collection(logs), ForwardClock.SYSTEM);

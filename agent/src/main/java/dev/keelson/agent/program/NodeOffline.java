@@ -33,7 +33,10 @@ import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Connects the offline start to the node's registration, status reports and events. Used by the starting thread. */
+/**
+ * Connects the offline start to the node's registration, status reports and events. The thread "start" calls it; after
+ * an offline start, the worker "reconnection" waits for the API.
+ */
 final class NodeOffline {
   private static final Logger LOG = LoggerFactory.getLogger(NodeOffline.class);
 
@@ -50,7 +53,7 @@ final class NodeOffline {
     this.nodeName = settings.name();
     this.parts = parts;
     this.lost = new LostPods(client, nodeName, ForwardClock.SYSTEM);
-    // The CAs are read for each write. After their rotation, a new annotation of the Node causes one.
+    // The CAs are read for each write. After their rotation, a new annotation of the Node causes a write.
     var file = new StateFile(settings.data(),
         () -> settings.name() + "\n" + Certificates.pem(new ServingIdentity(settings).authorities()), random);
     this.start = parts.add(enabled && !Files.exists(settings.data().resolve(StoredRegistration.REMOVED_FILE))
@@ -86,7 +89,7 @@ final class NodeOffline {
     }
     LOG.info("No API server is reachable; {}", summary.get());
     reports.inherited().forEach(reports::offer); // now, or they would replace newer ones
-    var _ = start.responded().thenRun(heartbeats::reportNow); // their own retries are seconds apart by then
+    var _ = start.responded().thenRun(heartbeats::reportNow); // heartbeat retries are seconds apart by then
     var since = ForwardClock.SYSTEM.instant();
     var worker = Workers.SYSTEM.named("reconnection").dieOnFailure().start(() -> {
       try {

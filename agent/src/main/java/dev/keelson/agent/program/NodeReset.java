@@ -51,7 +51,7 @@ public final class NodeReset {
       StoredRegistration.CLONED_FILE, NodeDns.DISABLED_FILE, Baseline.FILE + ".new", Baseline.FILE, "lock");
   /** Lets a database in a hostPath volume close its files. */
   private static final Duration POD_GRACE = Duration.ofSeconds(2);
-  /** Of agents that recorded none. */
+  /** The DNS address to assume if the agent recorded none. */
   private static final List<String> USUAL_DNS = List.of("10.96.0.10");
 
   private final Linux linux = new NativeLinux();
@@ -65,7 +65,7 @@ public final class NodeReset {
    * Changes nothing yet.
    *
    * @param dataDirectories at least one; they need not exist
-   * @param notices gets a sentence for each thing that is left in place
+   * @param notices receives a message for each thing that is left in place
    */
   public NodeReset(List<Path> dataDirectories, Consumer<String> notices) throws IOException {
     this.dataDirectories = dataDirectories;
@@ -76,13 +76,16 @@ public final class NodeReset {
     this.notices = notices;
   }
 
-  /** The data directory of the agent that was started last since the machine booted. */
+  /** Returns the data directory of the agent that was started last since the machine booted. */
   public static Optional<Path> lastDataDirectory() throws IOException {
     return Files.isSymbolicLink(NodeBaseline.DATA_LINK)
         ? Optional.of(Files.readSymbolicLink(NodeBaseline.DATA_LINK)) : Optional.empty();
   }
 
-  /** If not, the bridge, chains and logs with Kubernetes' usual names belong to another distribution. */
+  /**
+   * Whether an agent has run here. If not, the bridge, chains and logs with Kubernetes' usual names belong to another
+   * distribution.
+   */
   public boolean isNode() {
     return baseline.exists() || PodNetwork.isConfigured(Connections.NETWORKS)
         || Files.exists(NodeAgent.CONTAINERD_STATE) || Files.exists(Connections.DNS_HANDOVER);
@@ -153,7 +156,7 @@ public final class NodeReset {
     BalancerRemoval.remove(Tools.HERE);
     DnsRemoval.release(Tools.HERE, baseline.exists() ? baseline.dnsAddresses() : USUAL_DNS);
     if (baseline.exists() && !baseline.isOfThisBoot()) {
-      return; // the reboot has removed the node's, so any with such names belong to others
+      return; // the reboot removed the node's devices and rules, so any with such names belong to others
     }
     NetworkRemoval.removeDevices(Tools.HERE);
     IptablesRemoval.remove(Tools.HERE, baseline.formerRules());
@@ -188,7 +191,7 @@ public final class NodeReset {
     files.delete(NodeAgent.CONTAINERD_STATE);
   }
 
-  /** The last step, after the data directories are deleted. */
+  /** Removes the last records. Call it after the data directories are deleted. */
   public void forget() throws IOException {
     Files.deleteIfExists(NodeSelfTest.FAILURE_MARKER);
     Files.deleteIfExists(NodeBaseline.DATA_LINK);

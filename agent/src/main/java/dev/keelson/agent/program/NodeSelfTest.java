@@ -67,7 +67,7 @@ final class NodeSelfTest {
     return SelfTest.start(settings, start, readiness, ForwardClock.SYSTEM, new SecureRandom());
   }
 
-  /** Leaves out what other programs provide. */
+  /** Selects the checks, without those of features that other programs provide. */
   static Scope scope(Optional<Node> node, boolean dnsIsReplaced) {
     var cluster = node.map(ClusterNetwork::of).orElse(ClusterNetwork.DEFAULT);
     var checks = EnumSet.allOf(Check.class);

@@ -15,7 +15,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The steps of a graceful node shutdown.
+ * Runs the steps of a graceful node shutdown, on a thread that the shutdown hook waits for.
  *
  * @param stored the node's object as the API has it
  */
@@ -27,7 +27,7 @@ record NodeShutdown(PodShutdown pods, Readiness readiness, Reports reports, Supp
   private static final Duration REPORT_MAX = Duration.ofSeconds(5);
   private static final Wait REPORT_WAIT = Wait.atMost(REPORT_MAX).every(Duration.ofMillis(50));
 
-  /** The longest time that {@link #run} takes. */
+  /** Returns the longest time that {@link #run} takes. */
   static Duration limit(LifeFlags.GracePeriods periods) {
     return periods.ordinary().plus(periods.critical()).plus(PodShutdown.KILL_MAX.multipliedBy(2))
         .plus(PodShutdown.REMOVAL_MAX).plus(REPORT_MAX.multipliedBy(3));
@@ -37,7 +37,7 @@ record NodeShutdown(PodShutdown pods, Readiness readiness, Reports reports, Supp
     LOG.info("The machine is shutting down; stopping ordinary pods within {} s, then critical pods within {} s",
         periods.ordinary().toSeconds(), periods.critical().toSeconds());
     readiness.shuttingDown();
-    // Beside the stops, so that neither a slow pod nor an unreachable API delays the other.
+    // Runs in parallel to the stops, so that neither a slow pod nor an unreachable API delays the other.
     var releases = Workers.SYSTEM.named("fenced handover")
         .repeat(RELEASE_PERIOD, () -> pods.stopped().forEach(handover::release));
     try {

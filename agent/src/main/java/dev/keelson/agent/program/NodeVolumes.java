@@ -31,7 +31,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Connects the provisioner and the jobs of local volumes to the rest of the agent.
  *
- * @param cluster can list all volumes
+ * @param cluster a client that may list all volumes
  */
 record NodeVolumes(AgentSettings settings, ApiClient cluster, BackupPods pods, Homes homes, Backups backups)
     implements Surroundings {

@@ -7,9 +7,9 @@ import java.util.stream.Stream;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
-/** {@code nftables}, {@code iptables}. */
+/** Parses {@code --proxy-mode}. */
 final class ProxyModeConverter implements ITypeConverter<Mode> {
-  /** For the help. */
+  /** The values that the help text lists. */
   static final class Names implements Iterable<String> {
     @Override
     public Iterator<String> iterator() {

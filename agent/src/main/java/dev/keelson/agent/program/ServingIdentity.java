@@ -14,7 +14,7 @@ import java.net.InetSocketAddress;
 import java.security.cert.X509Certificate;
 import java.util.List;
 
-/** The server certificate of a node, and the authority of its clients' certificates. */
+/** Provides the settings of the kubelet API: its address, serving certificate, client CAs and {@code /configz}. */
 final class ServingIdentity {
   private final AgentSettings settings;
 

@@ -19,7 +19,7 @@ final class StopStep {
   private StopStep() {}
 
   /**
-   * Returns when the work has finished or its time is over. In that case, the log shows where it waits.
+   * Returns when the work has finished or its time is over. After a timeout, the log shows where it waits.
    *
    * @param what completes "Timed out while ..."
    */

@@ -1,8 +1,9 @@
 /**
- * The commands for nodes of the {@code keelson} program.
+ * The subcommands of {@code keelson} that concern nodes.
  *
- * <p>Enter at {@link dev.keelson.agent.program.AgentCommand} and {@link dev.keelson.agent.program.HollowCommand}. This
- * package creates and connects all the others. It keeps no state but the list of what has to be closed.
+ * <p>Start at {@link dev.keelson.agent.program.AgentCommand} and {@link dev.keelson.agent.program.HollowCommand}. This
+ * package creates and connects the parts of all other packages: {@code NodeAgent} does so on the thread "start", and a
+ * shutdown hook closes them.
  *
  * <p>Must not know: how the parts work inside.
  */

@@ -13,10 +13,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** The pods that the node has accepted. Owned by the loop. */
+/** Admits pods to the node, and preempts others for critical pods. The worker "pod lifecycle" owns it. */
 final class AdmittedPods {
   private static final Duration POLL = Duration.ofMillis(200);
-  /** How long after its grace period a victim that cannot be killed is waited for. */
+  /** How long to wait beyond its grace period for a victim that cannot be killed. */
   private static final Duration KILL_PATIENCE = Duration.ofSeconds(15);
 
   private final PodAdmission podAdmission;
@@ -40,7 +40,7 @@ final class AdmittedPods {
   /**
    * Whether the pod may start now. If not, it has been rejected, or it waits for preempted pods to end.
    *
-   * @param retry runs on the loop when a waiting pod is to ask again
+   * @param retry runs on the loop when a waiting pod should try again
    */
   boolean admit(RuntimePod pod, Runnable retry) {
     if (!taken.contains(pod) && !take(pod)) {

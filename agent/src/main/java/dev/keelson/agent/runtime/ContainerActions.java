@@ -21,15 +21,18 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** Starts and stops the containers of pods, and notices their end. Owned by the loop; what blocks runs elsewhere. */
+/**
+ * Starts and stops the containers of pods, and detects their exits. The worker "pod lifecycle" owns it; blocking calls
+ * run on {@link PodThreads}.
+ */
 final class ContainerActions {
-  /** Short-lived containers have exited by then, and others wait for them. */
+  /** An early check for the exit of short-lived containers, which other containers may be waiting for. */
   private static final Duration FIRST_CHECK = Duration.ofMillis(200);
 
   private final ContainerWork containers;
   private final ContainerStops stops;
   private final Prober prober;
-  /** What ran before this process started. */
+  /** The runtime's sandboxes and containers when the agent started. */
   private final Inventory before;
   private final SignalSender signalSender;
   private final PodThreads threads;
@@ -60,7 +63,7 @@ final class ContainerActions {
     reportImage(pod, container.name(), id);
   }
 
-  /** Of a container that an earlier agent started. If that has not recorded the image, the container stays. */
+  /** Reports the image of an adopted container, if the earlier agent recorded it. */
   private void reportImage(RuntimePod pod, String name, String id) {
     before.image(id).filter(_ -> before.runs(id))
         .ifPresent(image -> signalSender.soon(pod, new Signal.ImageFound(name, image)));
@@ -89,7 +92,7 @@ final class ContainerActions {
           signalSender.then(pod, () -> began(pod, running, begun));
         }
       } catch (ContainerWork.StartFailure failed) {
-        // A found container runs, although the runtime did not answer. The next attempt must not start a second one.
+        // A found container runs, although the runtime did not respond. The next attempt must not start a second one.
         found.ifPresent(id -> signalSender.then(pod, () -> pod.returnFound(sandboxId.orElseThrow(), name, id)));
         signalSender.then(pod, () -> startFailed(pod, name, attempt, failed));
       } catch (CriFailure notStopped) {
@@ -109,7 +112,7 @@ final class ContainerActions {
     signalSender.handle(pod, new Signal.StartFailed(name, failed.reason(), failed.text(), failed.instance()));
   }
 
-  /** Stops it like any other container, as kubelet does: with its preStop hook and its grace period. Blocks. */
+  /** Stops the container like any other, as kubelet does: with its preStop hook and its grace period. Blocks. */
   private void failedHook(RuntimePod pod, Pod object, Running running, ContainerWork.Started begun,
       String address) throws CriFailure, InterruptedException {
     var container = running.spec();
@@ -136,7 +139,7 @@ final class ContainerActions {
     stops.follow(pod);
   }
 
-  /** The pod may be terminating now, or have less time for it. */
+  /** Called when the pod has changed, since it may be terminating now or have a shorter grace period. */
   void changed(RuntimePod pod) {
     signalSender.later(Duration.ZERO, () -> stops.follow(pod)); // after the state machine has seen the change
   }
@@ -146,7 +149,7 @@ final class ContainerActions {
     var name = running.spec().name();
     if (pod.isGone()) {
       pod.deactivate(name);
-      return; // The task that removes the pod comes after it.
+      return; // The queued task that removes the pod also removes this container.
     }
     runs(pod, running, begun.startedAt());
     signalSender.handle(pod, new Signal.Started(name, begun.instance()));
@@ -176,7 +179,7 @@ final class ContainerActions {
     });
   }
 
-  /** For a container in its postStart hook, the task that starts it reports the end. */
+  /** For a container in its postStart hook, the task that starts it reports the exit. */
   void kill(RuntimePod pod, ContainerSpec container) {
     pod.active(container.name()).ifPresent(active -> {
       var object = pod.pod();
@@ -196,7 +199,7 @@ final class ContainerActions {
       containers.ended(object, running.spec().definition(), running.id()).ifPresent(
           end -> signalSender.then(pod, () -> ended(pod, running.spec().name(), running.id(), end)));
     } catch (CriFailure unknown) {
-      // The next periodic check asks again.
+      // The next periodic check retries.
     }
   }
 
@@ -211,7 +214,7 @@ final class ContainerActions {
 
   /** Checks those of the pod's containers that may have stopped. */
   void observe(RuntimePod pod, Predicate<String> stopped) {
-    stops.follow(pod); // No container is asked to stop while all others are still starting, or stopping already.
+    stops.follow(pod); // The state machine issues no stop while all containers are still starting or stopping.
     var object = pod.pod();
     for (var running : pod.running()) {
       if (stopped.test(running.id())) {
@@ -220,7 +223,7 @@ final class ContainerActions {
     }
   }
 
-  /** For a pod that was removed from the API: stops its containers, and returns the task that waits for their end. */
+  /** Stops the containers of a pod that was deleted from the API, and returns a task that waits for their exit. */
   Work forget(RuntimePod pod) {
     return stops.stopAll(pod);
   }

@@ -18,7 +18,10 @@ import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.Consumer;
 
-/** Stops containers, after their preStop hooks. Owned by the loop; what blocks runs elsewhere. */
+/**
+ * Stops containers, after their preStop hooks. The worker "pod lifecycle" owns it; blocking calls run on
+ * {@link PodThreads}.
+ */
 final class ContainerStops {
   /** A force-deleted pod gets this long for its preStop hooks, and again after SIGTERM. */
   static final Duration GRACE_FORCED = Duration.ofSeconds(2);
@@ -38,7 +41,7 @@ final class ContainerStops {
     this.threads = threads;
   }
 
-  /** Returns the task that stops a container. It may be asked for again, with less time. */
+  /** Returns the task that stops a container. May be called again with a shorter grace period. */
   Work stop(RuntimePod pod, Active container, Duration grace) {
     var id = container.id();
     prober.ending(id);
@@ -76,14 +79,14 @@ final class ContainerStops {
     };
   }
 
-  /** The state machine asks only once. The periodic check notices the exit. */
+  /** Retries a failed stop, which the state machine requests only once. The periodic check notices the exit. */
   private void stopAgain(RuntimePod pod, Active container, Duration grace) {
     if (pod.active(container.spec().name()).filter(now -> now.id().equals(container.id())).isPresent()) {
       threads.start(stop(pod, container, grace));
     }
   }
 
-  /** Only a pod that asks for no grace period at all does without its hooks. */
+  /** Extends a short grace period for the preStop hook, unless the pod's spec sets it to zero. */
   private static Duration withTimeForHook(Pod pod, Duration grace) {
     boolean wantsNone = pod.spec().terminationGracePeriodSeconds().orElse(1) == 0;
     return wantsNone || grace.compareTo(GRACE_FORCED) > 0 ? grace : GRACE_FORCED;
@@ -93,7 +96,7 @@ final class ContainerStops {
     return failed -> signalSender.warn(pod, container, failed.reason(), failed.summary());
   }
 
-  /** If the pod is terminating, does what cannot wait until the state machine stops each container. */
+  /** If the pod is terminating, stops liveness probes, aborts a start, and runs the sidecars' preStop hooks. */
   void follow(RuntimePod pod) {
     if (pod.isGone()) {
       interruptStart(pod, signalSender.now());
@@ -139,7 +142,7 @@ final class ContainerStops {
    * Stops the containers of a pod that the API no longer has. Such a pod was deleted with a grace period of zero, which
    * replaces any longer one.
    *
-   * @return the task that waits until all have ended
+   * @return the task that waits until all have exited
    */
   Work stopAll(RuntimePod pod) {
     follow(pod);

@@ -29,8 +29,8 @@ import java.util.stream.Stream;
 /**
  * Lists and deletes what the node's container runtime stores.
  *
- * @param logs where each pod has a directory of logs
- * @param pauseImage of sandboxes, which no container shows as used
+ * @param logs the parent of the pods' log directories
+ * @param pauseImage the image of sandboxes, which no container shows as used
  * @param imported the full names of the images that came from archives
  */
 public record CriContents(Cri cri, Path logs, String pauseImage, Supplier<Set<String>> imported)
@@ -48,7 +48,7 @@ public record CriContents(Cri cri, Path logs, String pauseImage, Supplier<Set<St
     }
   }
 
-  /** Of all that there are, also of those that have ended. */
+  /** Returns the ids of all sandboxes, including stopped ones. */
   public Set<String> sandboxIds() throws IOException {
     return asked(() -> cri.sandboxes().list().stream().map(PodSandbox::getId).collect(Collectors.toSet()));
   }

@@ -35,7 +35,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/** Runs pods in a container runtime. Owned by the loop; everything that blocks runs on other threads. */
+/** Runs pods in a container runtime. The worker "pod lifecycle" owns it; blocking calls run on {@link PodThreads}. */
 final class CriRuntime implements PodRuntime<RuntimePod> {
   private final PodDependencies podDependencies;
   private final RuntimeSettings settings;
@@ -48,7 +48,7 @@ final class CriRuntime implements PodRuntime<RuntimePod> {
   private final KeptReferences references;
   private final AdmittedPods admittedPods;
 
-  /** What the runtime had when the agent started. */
+  /** The runtime's sandboxes and containers when the agent started. */
   private final Inventory before;
 
   /** The uids of the pods in {@link #before} that have not been tracked yet. Each is adopted only once. */
@@ -127,7 +127,7 @@ final class CriRuntime implements PodRuntime<RuntimePod> {
     if (!pod.run().isSandboxed()) {
       return;
     }
-    // Also of a sandbox that is gone, as after a power cut: the machine waits for the end of each.
+    // Even if the sandbox is gone, as after a power cut, because the state machine waits for each exit.
     for (var container : pod.run().containers()) {
       if (container.isAlive()) {
         container.instance().ifPresent(instance -> containers.adopt(pod, container, instance));
@@ -216,7 +216,7 @@ final class CriRuntime implements PodRuntime<RuntimePod> {
     sandboxes.observe(pod, stopped.sandbox());
   }
 
-  /** It may have been deleted without waiting for its end. */
+  /** The pod may have been force-deleted, so its containers may still be running. */
   @Override
   public void gone(RuntimePod pod) {
     pod.markGone();

@@ -4,11 +4,11 @@ import dev.keelson.agent.pod.environment.ReferencedObjects;
 import java.time.Duration;
 
 /**
- * Makes sure that the agent has every object that a pod needs to restart its containers, before an outage of the API
- * makes it too late to ask. Owned by the loop.
+ * Caches every object that a pod needs to restart its containers, in case the API becomes unavailable. The worker "pod
+ * lifecycle" owns it.
  */
 final class KeptReferences {
-  /** By then a new pod has read most of them itself. */
+  /** After this delay, a new pod has read most of its objects anyway. */
   static final Duration AFTER_START = Duration.ofSeconds(3);
   private static final Duration RETRY = Duration.ofSeconds(5);
 
@@ -22,7 +22,7 @@ final class KeptReferences {
     this.threads = threads;
   }
 
-  /** Keeps them from now on, and reads the missing ones after a delay. */
+  /** Pins the pod's objects in the cache, and reads the missing ones after a delay. */
   void keep(RuntimePod pod, Duration delay) {
     objects.keep(pod.pod());
     signalSender.later(delay, () -> fetch(pod));

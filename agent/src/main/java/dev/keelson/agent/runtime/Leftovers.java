@@ -24,7 +24,7 @@ import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Removes what an earlier agent left of pods that were deleted by force while no agent ran. Blocks. */
+/** Cleans up after pods that were force-deleted while no agent ran. Blocks, so it runs on {@link PodThreads}. */
 final class Leftovers {
   private static final Logger LOG = LoggerFactory.getLogger(Leftovers.class);
   private static final ObjectMapper JSON = new ObjectMapper();
@@ -64,7 +64,7 @@ final class Leftovers {
     podDependencies.pluginDevices().releaseOthers(known);
   }
 
-  /** Of a pod that exists, only the unusable sandboxes are removed. */
+  /** If the pod still exists, removes only its unusable sandboxes. */
   private void remove(String uid, List<PodSandbox> all, boolean exists) throws InterruptedException {
     for (var sandbox : all) {
       if (!exists) {
@@ -107,7 +107,7 @@ final class Leftovers {
         failed -> LOG.warn("{}", failed.getMessage()));
   }
 
-  /** As much of the container's specification as its preStop hook needs. */
+  /** Rebuilds as much of the container's specification as its preStop hook needs. */
   private Container specification(String id) throws JsonProcessingException {
     var container = requireNonNull(before.containerById().get(id));
     var specification = Container.empty().setName(container.getMetadata().getName());

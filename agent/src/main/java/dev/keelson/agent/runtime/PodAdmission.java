@@ -7,22 +7,22 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 
-/** Decides whether the node accepts a pod. Called on the loop; must not block. */
+/** Decides whether the node accepts a pod. The worker "pod lifecycle" calls it, so it must not block. */
 @FunctionalInterface
 public interface PodAdmission {
   /**
-   * Why it is not taken, if it is not.
+   * Returns why the pod is rejected, or empty if it is admitted.
    *
-   * @param running the others, which have been taken and have not ended
+   * @param running the other pods that were admitted and have not terminated
    */
   Optional<Signal.PodRejected> refusal(Collection<Pod> running, Pod pod);
 
-  /** Those of {@code running} that are stopped to make room for the pod, if it is accepted without them. */
+  /** Returns the running pods to preempt, provided that the pod is admitted without them. */
   default List<Pod> victims(Collection<Pod> running, Pod pod) {
     return List.of();
   }
 
-  /** Why a pod that has been taken cannot have the size of {@code resized}, if it cannot. */
+  /** Returns why an admitted pod cannot have the size of {@code resized}, or empty if it can. */
   default Optional<PendingResize> resizeRefusal(Collection<Pod> running, Pod pod, Pod resized) {
     return refusal(running, resized).map(refused -> PendingResize.deferred(refused.message()));
   }

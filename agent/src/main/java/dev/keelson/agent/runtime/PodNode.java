@@ -53,7 +53,7 @@ public final class PodNode implements AutoCloseable {
   private final Loop loop;
   private final PodLifecycle<RuntimePod> lifecycle;
   private final CriRuntime runtime;
-  /** Owned by the loop. */
+  /** Only the loop uses this field. */
   private List<String> formerNetworks = List.of();
 
   private PodNode(PodDependencies podDependencies, RuntimeSettings settings, Inventory before,
@@ -85,7 +85,7 @@ public final class PodNode implements AutoCloseable {
       BiConsumer<ObjectKey, Report> reports, EventRecorder events, PodAdmission gate, InstantSource clock,
       Consumer<Throwable> fault) {}
 
-  /** Takes over what runs. */
+  /** Starts the loop, which will adopt the containers that are already running. */
   public static PodNode start(PodDependencies podDependencies, RuntimeSettings settings, Dependencies dependencies)
       throws CriFailure {
     var node = new PodNode(podDependencies, settings, Inventory.read(podDependencies.cri()), dependencies);
@@ -115,24 +115,24 @@ public final class PodNode implements AutoCloseable {
     loop.post(() -> formerNetworks = List.copyOf(networks));
   }
 
-  /** Has the health of devices reported again. */
+  /** Reports the health of the pods' devices again. */
   public void devicesChanged() {
     loop.post(() -> lifecycle.pods().stream().filter(pod -> !podDependencies.pluginDevices().of(pod.uid()).isEmpty())
         .toList().forEach(pod -> lifecycle.handle(pod, new Signal.Tick())));
   }
 
-  /** The pods that have not terminated, without their current status. Blocks. */
+  /** Returns the pods that have not terminated, without their current status. Blocks. */
   public List<Pod> activePods() {
     return ask(pods -> pods.pods().stream().filter(pod -> !pod.run().hasEnded()).map(RuntimePod::pod).toList());
   }
 
-  /** The ids of a pod's running containers, by their names. Blocks. */
+  /** Returns the ids of a pod's running containers, by their names. Blocks. */
   public Map<String, String> runningContainers(String uid) {
     return ask(pods -> pods.pods().stream().filter(pod -> pod.uid().equals(uid)).flatMap(pod -> pod.running().stream())
         .collect(Collectors.toMap(running -> running.spec().name(), RuntimeContainer.Running::id)));
   }
 
-  /** Ends a pod that the node cannot keep. It gets its own grace period, but at most {@code graceMax}. */
+  /** Evicts a pod. It gets its own grace period, but at most {@code graceMax}. */
   public void refuse(String uid, String reason, String message, Duration graceMax) {
     loop.post(() -> lifecycle.pods().stream().filter(pod -> pod.uid().equals(uid)).findFirst()
         .ifPresent(pod -> lifecycle.handle(pod, new Signal.PodRejected(reason, message, graceMax))));
@@ -147,7 +147,7 @@ public final class PodNode implements AutoCloseable {
     }
   }
 
-  /** On the loop, for threads that wait for the answer. */
+  /** Runs a function on the loop, and waits for its result. */
   <T> T ask(Function<PodLifecycle<RuntimePod>, T> question) {
     return CompletableFuture.supplyAsync(() -> question.apply(lifecycle), loop::post).join();
   }
@@ -173,11 +173,11 @@ public final class PodNode implements AutoCloseable {
     }
   }
 
-  /** The containers keep running. */
+  /** Stops managing the pods. Their containers keep running. */
   @Override
   public void close() {
     watcher.cancel();
-    loop.close(); // First: it gives work to the threads.
+    loop.close(); // First, because it submits work to the executor.
     executor.shutdownNow();
   }
 }

@@ -16,7 +16,7 @@ import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Stops the pods of a node whose machine is shutting down. Any thread; blocks. */
+/** Stops the pods of a node whose machine is shutting down. Thread-safe; all methods block. */
 public record PodShutdown(PodNode node, Cri cri) {
   private static final Logger LOG = LoggerFactory.getLogger(PodShutdown.class);
   private static final Duration POLL = Duration.ofMillis(100);
@@ -48,13 +48,16 @@ public record PodShutdown(PodNode node, Cri cri) {
     return running.isEmpty();
   }
 
-  /** The pods that a shutdown has stopped, until they are removed from the API. */
+  /** Returns the pods that a shutdown has stopped, until they are removed from the API. */
   public List<Pod> stopped() {
     return node.ask(lifecycle -> lifecycle.pods().stream().filter(pod -> pod.run().isStopped())
         .map(RuntimePod::pod).toList());
   }
 
-  /** Leaves no shim that would delay the shutdown, and no reserved pod address. Volumes and logs stay. */
+  /**
+   * Removes all sandboxes, so that no shim delays the shutdown and no pod address stays reserved. Volumes and logs
+   * stay.
+   */
   public void removeSandboxes() throws InterruptedException {
     var uids = node.ask(lifecycle -> lifecycle.pods().stream().map(RuntimePod::uid).toList());
     var removal = Threads.start("sandbox removal", () -> {

@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 
 /**
  * Finds the sandboxes and containers that no longer run. Usually it lists only those that have stopped, so that the
- * responses are empty on an idle node. One thread.
+ * responses are empty on an idle node. Only the worker "runtime events" calls it.
  */
 final class Relist {
   /** Only a complete list shows what another program has removed, and containers in an unknown state. */
@@ -25,7 +25,10 @@ final class Relist {
   private final InstantSource clock;
   private Instant completeDue = Instant.MIN;
 
-  /** Which ids may have stopped. Their status decides, because they may have started after the list was read. */
+  /**
+   * Selects the ids that may have stopped. The caller must check their status, because they may have started after the
+   * list was read.
+   */
   record Stopped(Predicate<String> sandbox, Predicate<String> container) {}
 
   Relist(Cri cri, InstantSource clock) {

@@ -16,8 +16,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Resizes pods in the container runtime. Owned by the loop; what blocks runs among the pod's tasks, so that it is in
- * order with the starts of containers and with the removal of the pod's cgroup.
+ * Resizes pods in the container runtime. The worker "pod lifecycle" owns it. Blocking calls are queued in the pod's
+ * {@link PodTasks}, so that they are ordered with the starts of containers and with the removal of the pod's cgroup.
  */
 final class ResizeActions {
   private static final Logger LOG = LoggerFactory.getLogger(ResizeActions.class);
@@ -69,8 +69,8 @@ final class ResizeActions {
   }
 
   /**
-   * Compares the cgroups of an adopted pod's containers with its status. That is wrong if the last agent exited during
-   * a resize, or was of a release that ignored resizes, or if the store was restored.
+   * Compares the cgroups of an adopted pod's containers with its status. The status is wrong if the last agent exited
+   * during a resize, or was of a release that ignored resizes, or if the store was restored.
    */
   void verify(RuntimePod pod) {
     for (var container : pod.run().containers()) {

@@ -12,7 +12,7 @@ import java.util.Optional;
 public final class RuntimeCgroupDriver {
   private RuntimeCgroupDriver() {}
 
-  /** Empty if the runtime does not tell. */
+  /** Returns empty if the runtime does not report its driver. */
   public static Optional<CgroupDriver> of(Cri cri) throws CriFailure {
     var config = cri.runtimeConfig().filter(RuntimeConfigResponse::hasLinux);
     if (config.isEmpty()) {

@@ -4,7 +4,7 @@ import dev.keelson.agent.pod.spec.ContainerSpec;
 import java.time.Instant;
 import java.util.Optional;
 
-/** What the runtime has of one container of a pod. A container that was never created has no such state. */
+/** The state of one of a pod's containers in the runtime. A container that was never created has no such state. */
 sealed interface RuntimeContainer {
   /** The number of the newest attempt that has a log; the log file is named after it. */
   int attempt();
@@ -30,9 +30,9 @@ sealed interface RuntimeContainer {
     }
   }
 
-  /** It is probed, and checked for its exit. */
+  /** A started container, which is probed and checked for its exit. */
   record Running(ContainerSpec spec, String id, int attempt, PreStopHook preStop) implements Active {}
 
-  /** Only its log is left. */
+  /** A container of which only the log is left. */
   record Inactive(int attempt) implements RuntimeContainer {}
 }

@@ -28,7 +28,7 @@ public final class RuntimeHealth implements NodeHealth, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(RuntimeHealth.class);
   private static final Duration PERIOD = Duration.ofSeconds(10);
 
-  /** If something is missing, the node is not ready, so it is checked more often. */
+  /** The shorter period while the runtime has a problem, which keeps the node not ready. */
   private static final Duration PERIOD_TROUBLED = Duration.ofMillis(500);
 
   private static final Duration STALL = Duration.ofSeconds(15);
@@ -44,7 +44,7 @@ public final class RuntimeHealth implements NodeHealth, AutoCloseable {
   private volatile Status status = new Status(
       List.of("container runtime status check may not have completed yet"), List.of(), Optional.empty());
   private volatile List<NodeImage> images = List.of();
-  /** Those that have been logged. */
+  /** The runtime's warnings that have been logged. */
   private List<String> warnings = List.of();
 
   private record Status(List<String> problems, List<HandlerFeatures> handlers, Optional<Boolean> groupsPolicy) {
@@ -59,7 +59,7 @@ public final class RuntimeHealth implements NodeHealth, AutoCloseable {
     this.pressures = pressures;
   }
 
-  /** Asks once: a node that is well when its agent comes back never ceased to be. */
+  /** Checks the runtime at once, so that a healthy node stays ready when its agent restarts. */
   public static RuntimeHealth open(Cri cri, Supplier<Set<Pressure>> pressures, Readiness readiness) {
     var vitals = new RuntimeHealth(cri, pressures, readiness);
     vitals.ask();
@@ -67,10 +67,10 @@ public final class RuntimeHealth implements NodeHealth, AutoCloseable {
   }
 
   /**
-   * Begins to ask. Once.
+   * Starts the periodic checks.
    *
-   * @param changed runs when the node has become ready or has ceased to be
-   * @param diskProbe blocks while the node's disk does
+   * @param changed runs when the node's readiness changes
+   * @param diskProbe blocks while the node's disk is stalled
    */
   public void start(Runnable changed, Runnable diskProbe) {
     this.diskProbe = diskProbe;

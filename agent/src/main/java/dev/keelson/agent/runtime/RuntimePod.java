@@ -20,7 +20,10 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 
-/** A pod in the container runtime: its sandbox and its containers. Owned by the loop. */
+/**
+ * A pod in the container runtime: its sandbox and its containers. The worker "pod lifecycle" (the loop) owns it, except
+ * where a field says otherwise.
+ */
 final class RuntimePod extends TrackedPod {
   final PodTasks tasks;
   final TaskState taskState = new TaskState();
@@ -28,7 +31,7 @@ final class RuntimePod extends TrackedPod {
   final Semaphore pulls = new Semaphore(4, true);
   /** Limits the pod's results that wait for the loop, where each takes time in proportion to the pod's size. */
   final Semaphore loopShare = new Semaphore(16, true);
-  /** The ids of the images that the pod may mount without another check of its credentials. Any thread. */
+  /** The ids of the images that the pod may mount without another check of its credentials. Thread-safe. */
   final Set<String> volumeImages = ConcurrentHashMap.newKeySet();
 
   /** Measures the pod's first start; empty once it runs, and for a pod that an earlier agent started. */
@@ -45,9 +48,9 @@ final class RuntimePod extends TrackedPod {
   /** Owned by the pod's {@link #tasks}, not by the loop: each task sees what the one before it has left. */
   static final class TaskState {
     Optional<Sandbox> sandbox = Optional.empty();
-    /** How often in a row the runtime has failed to create the sandbox. */
+    /** The number of consecutive failures to create the sandbox. */
     int sandboxRefusals;
-    /** How often in a row the pod has not got the devices of plugins. */
+    /** The number of consecutive failures to allocate the devices of plugins. */
     int allocationFailures;
   }
 

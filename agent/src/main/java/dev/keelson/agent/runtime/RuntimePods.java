@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The node's pods for the node's HTTP server. */
+/** Gives the kubelet API access to the node's pods. Thread-safe: it reads the pods on their loop. */
 public final class RuntimePods implements NodePods {
   private final PodNode node;
   private final RuntimeSettings settings;

@@ -18,7 +18,10 @@ import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Creates, finds and removes the sandboxes of pods. Owned by the loop; everything that blocks runs elsewhere. */
+/**
+ * Creates, finds and removes the sandboxes of pods. The worker "pod lifecycle" owns it; blocking calls run in each
+ * pod's {@link PodTasks}.
+ */
 final class SandboxActions {
   private static final Logger LOG = LoggerFactory.getLogger(SandboxActions.class);
 
@@ -81,7 +84,7 @@ final class SandboxActions {
     });
   }
 
-  /** In a task of the pod. */
+  /** Runs in the pod's tasks. */
   private void showFencing(RuntimePod pod, Optional<FencingFailure> failure) {
     if (failure.isPresent() || pod.fencingFailure.isPresent()) {
       pod.fencingFailure = failure;
@@ -89,7 +92,7 @@ final class SandboxActions {
     }
   }
 
-  /** In a task of the pod. The first failure is no news: the previous user of a device may still be stopping. */
+  /** Runs in the pod's tasks. The first failure gets no event: a device's previous user may still be stopping. */
   private void notAllocated(RuntimePod pod, AllocationFailure failed) {
     if (failed.isPermanent()) {
       signalSender.post(pod, new Signal.PodRejected(AllocationFailure.REJECTED, failed.rejection()));
@@ -102,7 +105,7 @@ final class SandboxActions {
     signalSender.after(UNALLOCATED.after(failures), () -> again(pod));
   }
 
-  /** 5, 5, 10, 20 and then 30 seconds. */
+  /** Returns 5, 5, 10, 20 and then 30 seconds. */
   static Duration backoff(int earlierRefusals) {
     return REFUSED.after(earlierRefusals);
   }
@@ -126,14 +129,14 @@ final class SandboxActions {
     });
   }
 
-  /** The periodic check may have found it lost meanwhile, and the pod may be waiting for its next one. */
+  /** The periodic check may have found the sandbox lost meanwhile, and the pod may be waiting for its next one. */
   private void found(RuntimePod pod, Sandbox sandbox) {
     if (pod.hasSandbox(sandbox.id())) {
       made(pod, sandbox);
     }
   }
 
-  /** A runtime that does not answer for a moment says nothing about the pod. */
+  /** Retries unless the sandbox is known to be lost, because a brief runtime outage says nothing about the pod. */
   private void unfound(RuntimePod pod, String id, boolean lost) {
     if (pod.run().hasEnded() || !pod.hasSandbox(id)) {
       return;
@@ -156,7 +159,7 @@ final class SandboxActions {
 
   private void made(RuntimePod pod, Sandbox sandbox) {
     if (pod.isGone() || pod.run().hasEnded()) {
-      return; // The task that removes the pod comes after it.
+      return; // The queued task that removes the pod also removes this sandbox.
     }
     pod.sandboxReady(sandbox.id());
     signalSender.handle(pod, new Signal.SandboxCreated(sandbox.addresses()));
@@ -175,7 +178,7 @@ final class SandboxActions {
         }));
   }
 
-  /** Other nodes route a former network of this node elsewhere, so an address in it is of no use. */
+  /** Recreates the sandbox if its address is in a former network of this node, which is now routed elsewhere. */
   void renewIfIn(RuntimePod pod, List<String> formerNetworks) {
     if (!pod.run().spec().hostNetwork() && formerNetworks.stream().anyMatch(
         network -> pod.run().addresses().stream().anyMatch(address -> isIn(network, address)))) {
@@ -194,7 +197,7 @@ final class SandboxActions {
     }
   }
 
-  /** A removal would lose the exit codes, so it waits until the pod gets its next sandbox or ends. */
+  /** Only stops the sandbox, to keep the exit codes. It is removed when the pod gets a new one or terminates. */
   private void stop(RuntimePod pod, String id) {
     pod.dropSandbox();
     pod.tasks.then(() -> {
@@ -211,7 +214,7 @@ final class SandboxActions {
     signalSender.warn(pod, ContainerStops.FAILED_KILL, "Failed to remove pod sandbox: " + failed.textWithCode());
   }
 
-  /** The pod has ended. Its logs remain until it is removed from the API. */
+  /** Releases everything that a terminated pod holds. Its logs remain until it is removed from the API. */
   void clearAll(RuntimePod pod) {
     pod.dropSandbox();
     var uid = pod.uid();
@@ -250,7 +253,7 @@ final class SandboxActions {
     });
   }
 
-  /** For a pod that was removed from the API: removes its logs and files too, after {@code end}. */
+  /** Runs {@code end}, then removes all that is left of a pod that was deleted from the API, including its logs. */
   void forget(RuntimePod pod, Work end) {
     pod.dropSandbox();
     var object = pod.pod();

@@ -13,7 +13,10 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.function.BiConsumer;
 
-/** Passes results from blocking threads to the loop, and events to the API. Any thread. */
+/**
+ * Passes signals and tasks to the pod lifecycle's {@link Loop}, and events to the API. Only the loop may call
+ * {@link #soon}, {@link #handle} and {@link #later}; the methods that post to it are for other threads.
+ */
 final class SignalSender {
   private final Loop loop;
   private final Timers timers;
@@ -30,12 +33,12 @@ final class SignalSender {
     this.clock = clock;
   }
 
-  /** From the loop, once it is through with what it does now. */
+  /** Delivers the signal after the loop's current task. */
   void soon(RuntimePod pod, Signal signal) {
     timers.after(Duration.ZERO, () -> signals.accept(pod, signal));
   }
 
-  /** From the loop itself. */
+  /** Delivers the signal at once. */
   void handle(RuntimePod pod, Signal signal) {
     signals.accept(pod, signal);
   }
@@ -53,17 +56,17 @@ final class SignalSender {
     loop.post(() -> signals.accept(pod, signal));
   }
 
-  /** On the loop. Blocks while the pod has a backlog there. */
+  /** Posts work to the loop. Blocks while the pod has a backlog there. */
   void then(RuntimePod pod, Runnable work) {
     loop.post(pod.loopShare, work);
   }
 
-  /** For calls from the loop itself, which must not wait for space in its own inbox. */
+  /** Sets a timer directly, because the loop must not wait for space in its own queue. */
   void later(Duration delay, Runnable work) {
     timers.after(delay, work);
   }
 
-  /** On the loop, later. */
+  /** Posts work that the loop runs after a delay. */
   void after(Duration delay, Runnable work) {
     loop.post(() -> timers.after(delay, work));
   }

@@ -24,7 +24,7 @@ final class Attachment {
   private static final Duration YOUNG = Duration.ofSeconds(10);
   private static final Duration PAUSE = Duration.ofMillis(100);
 
-  /** A busy runtime needs that long. A container that keeps running costs the client a second. */
+  /** A busy runtime needs a second to notice an exit. A container that keeps running delays the client that long. */
   private static final int LOOKS = 10;
 
   private final Streams streams;
@@ -35,7 +35,7 @@ final class Attachment {
     this.clock = clock;
   }
 
-  /** Where the runtime attaches a client; it says so when the container has ended. */
+  /** Returns the runtime's URL for attaching. Fails with the runtime's error if the container has exited. */
   URI open(ContainerReference containerReference, PodContainer container, Ends ends)
       throws IOException, InterruptedException {
     var looks = new AtomicInteger();

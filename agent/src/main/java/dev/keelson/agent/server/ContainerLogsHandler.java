@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
-/** {@code /containerLogs/NAMESPACE/POD/CONTAINER}, with kubelet's error messages. */
+/** Serves {@code /containerLogs/NAMESPACE/POD/CONTAINER}, with kubelet's error messages. */
 final class ContainerLogsHandler {
   private final NodePods nodePods;
   private final InstantSource clock;
@@ -60,7 +60,7 @@ final class ContainerLogsHandler {
         .filter(now -> now.pod().uid().equals(pod.uid()))
         .map(NodePod::containers).map(containers -> containers.get(then.container()))
         .map(now -> now.id().equals(id) && now.running())
-        .orElseGet(() -> nodePods.isRunning(id)); // A pod that was deleted by force writes until it has stopped.
+        .orElseGet(() -> nodePods.isRunning(id)); // A force-deleted pod writes until it has stopped.
   }
 
   private static Path current(ContainerReference containerReference) {

@@ -26,7 +26,9 @@ record ContainerReference(NodePod nodePod, String container) {
     return new ContainerReference(pod, container);
   }
 
-  /** @param uid empty for whichever has that name */
+  /**
+   * @param uid empty to accept any pod of that name
+   */
   static NodePod pod(NodePods nodePods, String namespace, String name, String uid) {
     return nodePods.pod(namespace, name)
         .filter(pod -> uid.isEmpty() || uid.equals(pod.pod().uid()))
@@ -37,12 +39,11 @@ record ContainerReference(NodePod nodePod, String container) {
     return new Refusal(Reason.NOT_FOUND, text);
   }
 
-  /** The newest container of that name; empty when none ever ran. */
+  /** Returns the newest container of that name; empty if none ever ran. */
   Optional<PodContainer> newest() {
     return Optional.ofNullable(nodePod.containers().get(container));
   }
 
-  /** What the pod's status says of it. */
   ContainerStatus status() {
     return Containers.findStatus(pod().status(), container).orElse(ContainerStatus.ABSENT);
   }

@@ -10,7 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** {@code /logs/}: the node's log directory, shown like Go's file server does, and nothing outside of it. */
+/** Serves {@code /logs/}: the node's log directory, listed as Go's file server does, and nothing outside of it. */
 final class LogDirectory {
   private static final int PIECE_BYTES = 64 << 10;
 
@@ -35,7 +35,7 @@ final class LogDirectory {
     }
   }
 
-  /** A pod that may write to this directory could place links to any file of the node: they lead nowhere. */
+  /** Refuses symlinks that leave the directory, because a pod with write access could link to any file of the node. */
   private Path inside(String name) throws IOException {
     var top = root.toRealPath();
     var path = top.resolve(name.replaceAll("^/+", "")).toRealPath();

@@ -6,7 +6,7 @@ import dev.keelson.orchestrator.status.Reason;
 import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.user.User;
 
-/** Decides whether a user may access this node. Any thread; blocks. */
+/** Decides whether a user may access this node. Thread-safe; blocks on the API. */
 record NodeAuthorization(String nodeName, AccessReviews reviews) {
   /** Rejects users without the permission, with kubelet's message. */
   void require(User user, NodePermission permission) {

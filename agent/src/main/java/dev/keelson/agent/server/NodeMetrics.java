@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** {@code /metrics}: metrics of the agent itself, under kubelet's names. */
+/** Serves {@code /metrics}: the metrics of the agent itself, under kubelet's names. */
 final class NodeMetrics {
   private static final List<String> STATES =
       List.of(ContainerState.RUNNING_FIELD, ContainerState.WAITING_FIELD, ContainerState.TERMINATED_FIELD);

@@ -6,30 +6,29 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The pods on the node. Any thread. */
+/** Looks up the pods on the node. Implementations must be thread-safe. */
 public interface NodePods {
   Optional<NodePod> pod(String namespace, String name);
 
-  /** Asks the container runtime; for containers whose pod is no longer listed. */
+  /** Queries the container runtime, for containers whose pod is no longer listed. */
   boolean isRunning(String containerId);
 
-  /** All of them, with their status. */
+  /** Returns all pods, with their current status. */
   List<Pod> pods();
 
   /**
-   * A pod.
+   * A pod with its status and its containers.
    *
-   * @param pod with its status
-   * @param sandboxId empty while there is none
-   * @param containers by name, the newest of each; those that never ran are missing
+   * @param sandboxId empty while there is no sandbox
+   * @param containers the newest container of each name; those that never ran are missing
    */
   record NodePod(Pod pod, String sandboxId, Map<String, PodContainer> containers) {}
 
   /**
    * A container, running or not.
    *
-   * @param id as the runtime knows it
-   * @param previousLog of the container that was there before
+   * @param id the runtime's id
+   * @param previousLog the log of the previous run
    */
   record PodContainer(String id, boolean running, Path log, Optional<Path> previousLog, boolean tty) {}
 }

@@ -21,7 +21,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 
-/** The node's HTTP server, while it is running. Each request has a thread; all methods are for any thread. */
+/** The HTTPS server of the kubelet API. Thread-safe; each request has its own thread. */
 public final class NodeServer implements AutoCloseable {
   /** Volume jobs contain CA certificates and lists of snapshots. */
   private static final int BODY_BYTES_MAX = 1 << 20;
@@ -44,8 +44,8 @@ public final class NodeServer implements AutoCloseable {
   /**
    * Starts serving.
    *
-   * @param client with permission to create TokenReviews and SubjectAccessReviews
-   * @param peers probes the node of a name
+   * @param client a client with permission to create TokenReviews and SubjectAccessReviews
+   * @param peers probes the node with the given name
    * @throws IOException when the port cannot be opened
    */
   public static NodeServer open(
@@ -83,7 +83,6 @@ public final class NodeServer implements AutoCloseable {
     present(identity);
   }
 
-  /** Where it listens. */
   public int port() {
     return front.addresses().getFirst().getPort();
   }

@@ -12,10 +12,10 @@ import java.util.function.Supplier;
 /**
  * Settings of the node's HTTP server.
  *
- * @param nodeName whose {@code nodes/...} rights are asked for
+ * @param nodeName the node on which clients need {@code nodes/...} permissions
  * @param address port 0 means any
- * @param identity by which clients know the node
- * @param clientAuthorities who may name users ({@code --client-ca-file}); empty: tokens only
+ * @param identity the serving certificate and its key
+ * @param clientAuthorities the CAs of client certificates ({@code --client-ca-file}); empty for tokens only
  * @param logs the directory behind {@code /logs/}
  * @param configuration what {@code /configz} shows
  * @param flags what {@code /flagz} shows
@@ -28,7 +28,7 @@ public record NodeServerSettings(
     Path logs,
     ObjectNode configuration,
     Supplier<Map<String, String>> flags) {
-  /** kubelet's. */
+  /** The default port of kubelet. */
   public static final int PORT = 10_250;
 
   public NodeServerSettings {

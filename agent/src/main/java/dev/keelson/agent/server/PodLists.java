@@ -23,7 +23,7 @@ final class PodLists {
     return list;
   }
 
-  /** Those in which something runs, and of them only what a runtime knows. */
+  /** Returns the pods with running containers, reduced to the fields that a runtime knows. */
   static List<Pod> running(List<Pod> pods) {
     return pods.stream().map(PodLists::running).filter(pod -> !pod.spec().containers().isEmpty()).toList();
   }

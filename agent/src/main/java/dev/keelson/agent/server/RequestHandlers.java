@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
 
-/** The handlers of all requests, by the first part of their path. */
+/** Routes an authorized request by the first segment of its path. Runs on the request's thread. */
 final class RequestHandlers {
   /** Pages without paths below them. */
   private static final Set<String> LEAVES = Set.of("healthz", "pods", "runningpods", "configz", "flagz", "statusz");

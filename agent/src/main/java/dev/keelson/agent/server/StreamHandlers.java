@@ -16,7 +16,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 
-/** {@code /exec}, {@code /attach}, {@code /portForward}: connections into containers, which the runtime opens. */
+/** Serves {@code /exec}, {@code /attach} and {@code /portForward} through the runtime's streaming server. */
 final class StreamHandlers {
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final int PORT_MAX = 65_535;
@@ -31,7 +31,7 @@ final class StreamHandlers {
     this.attachment = new Attachment(streams, clock);
   }
 
-  /** Leads somewhere, and returns when that is over. */
+  /** Proxies a stream, and returns when it is closed. */
   private interface StreamHandler {
     void go() throws IOException, InterruptedException;
   }
@@ -47,7 +47,7 @@ final class StreamHandlers {
         streams.exec(id, command, ends.stdin(), ends.stdout(), ends.stderr(), ends.tty()), ends));
   }
 
-  /** Runs {@code cmd} and answers with what it says; it is split at blanks, as kubelet does. */
+  /** Runs {@code cmd}, split at spaces as in kubelet, and responds with its output. */
   void run(HttpCall call, Route route) {
     var command = List.of(call.query().getOrDefault("cmd", List.of("")).getFirst().split(" ", -1));
     var id = running(ContainerReference.of(nodePods, route)).id();
@@ -62,7 +62,7 @@ final class StreamHandlers {
     }
   }
 
-  /** Whether there is a terminal was decided when the container began. */
+  /** The container's spec decides whether there is a terminal, not the request. */
   void attach(HttpCall call, Route route) {
     var containerReference = ContainerReference.of(nodePods, route);
     var container = running(containerReference);
@@ -100,7 +100,7 @@ final class StreamHandlers {
         () -> new Refusal(Reason.UNKNOWN, "container not found (\"" + containerReference.container() + "\")"));
   }
 
-  /** A terminal has one way out. */
+  /** A terminal has no separate stderr. */
   private static Ends ends(HttpCall call, boolean tty) {
     var ends = new Ends(flag(call, "input"), flag(call, "output"), flag(call, "error") && !tty, tty);
     if (!ends.stdin() && !ends.stdout() && !ends.stderr()) {

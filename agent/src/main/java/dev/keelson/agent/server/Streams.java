@@ -6,7 +6,7 @@ import java.util.List;
 
 /**
  * Asks the container runtime to prepare a connection into a container. It returns a URL of the runtime's streaming
- * server on this machine, which is valid once. Any thread; the caller blocks. Errors have the runtime's message.
+ * server on this machine, which is valid once. Thread-safe; calls block. Errors have the runtime's message.
  */
 public interface Streams {
   URI exec(String containerId, List<String> command, boolean stdin, boolean stdout, boolean stderr, boolean tty)
@@ -14,10 +14,6 @@ public interface Streams {
 
   URI attach(String containerId, boolean stdin, boolean stdout, boolean stderr, boolean tty) throws IOException;
 
-  /**
-   * Towards ports of a pod.
-   *
-   * @param ports may be empty: then the client names them later
-   */
+  /** {@code ports} may be empty, in which case the client names them later. */
   URI portForward(String sandboxId, List<Integer> ports) throws IOException;
 }

@@ -10,10 +10,10 @@ import dev.keelson.serving.http.HttpCall;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Serves this machine's upgrade facts. A POST also makes the agent read its order from the servers. The request's body
- * is ignored, so the permission for {@code nodes/proxy} does not allow installing anything.
+ * Serves this machine's upgrade status. A POST also makes the agent read its upgrade order from the servers. The
+ * request's body is ignored, so the permission for {@code nodes/proxy} does not allow installing anything.
  *
- * @param servers with the node's own credentials
+ * @param servers a connection with the node's own credentials
  */
 public record UpgradeHandler(LocalUpgrades upgrades, Transport servers) {
   static final String PAGE = "upgrade";

@@ -14,7 +14,7 @@ import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
 /**
- * {@code /metrics/cadvisor}: the usage of each control group of the node, under the names and labels that dashboards
+ * Writes {@code /metrics/cadvisor}: the usage of each cgroup of the node, under the names and labels that dashboards
  * use.
  */
 final class CadvisorPage {
@@ -32,11 +32,7 @@ final class CadvisorPage {
     this.pods = pods;
   }
 
-  /**
-   * Writes all.
-   *
-   * @param groups of the node that are no pod's, by their path
-   */
+  /** Returns the page. {@code groups} has the usage of the cgroups that belong to no pod, by path. */
   static String write(
       Instant now, long processors, long memoryBytes, Map<String, Usage> groups, List<PodSample> pods) {
     var page = new CadvisorPage(now, processors, memoryBytes, pods);

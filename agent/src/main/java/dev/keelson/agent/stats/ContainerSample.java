@@ -8,13 +8,13 @@ import java.time.Instant;
 /**
  * The resource usage of a container at one moment.
  *
- * @param name {@link #SANDBOX} for the one that holds the pod's namespaces
+ * @param name {@link #SANDBOX} for the container that holds the pod's namespaces
  * @param group the path of its cgroup
- * @param spec as the pod has it; absent for a sandbox
+ * @param spec the container's spec; absent for a sandbox
  */
 record ContainerSample(String name, String id, String group, String image, Instant startedAt, Container spec,
     Usage usage, Transfers transfers) {
-  /** As dashboards know it, to leave it out. */
+  /** The name of the sandbox container, by which dashboards exclude it. */
   static final String SANDBOX = "POD";
 
   boolean isSandbox() {

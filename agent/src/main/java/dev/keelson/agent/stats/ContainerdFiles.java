@@ -33,13 +33,17 @@ final class ContainerdFiles {
     }
   }
 
-  /** The writable layer of a container. Containerd stops measuring one that has a path longer than PATH_MAX. */
+  /**
+   * Measures the writable layer of a container. Containerd stops measuring one that has a path longer than PATH_MAX.
+   */
   Footprint layer(String id) throws IOException {
     var places = placesById.get(id);
     return places == null ? Footprint.NONE : FileTree.footprint(places.layer());
   }
 
-  /** A sandbox's {@code /etc/resolv.conf} and {@code /etc/hostname}; nothing for the id of another container. */
+  /**
+   * Measures a sandbox's {@code /etc/resolv.conf} and {@code /etc/hostname}; nothing for the id of another container.
+   */
   Footprint sandbox(String id) throws IOException {
     var places = placesById.get(id);
     return places == null ? Footprint.NONE

@@ -6,7 +6,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.locks.ReentrantLock;
 
-/** Computes CPU usage per second from the previous reading. Any thread. */
+/** Computes CPU usage per second from the previous reading. Thread-safe. */
 final class CpuRates {
   /** A shorter interval would measure mostly noise. */
   private static final Duration BETWEEN_MIN = Duration.ofSeconds(5);
@@ -23,15 +23,17 @@ final class CpuRates {
 
   private record Sample(Instant at, long cpuNanos, long perSecond) {}
 
-  /** @param nodeNanosAtStart what the node had used when the agent started; pods and containers begin with nothing */
+  /**
+   * @param nodeNanosAtStart the node's CPU time when the agent started; pods and containers start at zero
+   */
   CpuRates(long nodeNanosAtStart) {
     this.nodeNanosAtStart = nodeNanosAtStart;
   }
 
   /**
-   * Nanoseconds in each second.
+   * Returns the CPU usage in nanoseconds per second.
    *
-   * @param since what is asked for the first time has used its time since then
+   * @param since the start of the interval if there is no earlier reading for this id
    */
   long rate(String id, long cpuNanos, Instant since, Instant now) {
     lock.lock();

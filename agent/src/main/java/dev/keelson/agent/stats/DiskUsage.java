@@ -28,12 +28,12 @@ public record DiskUsage(Volumes volumes, RuntimeContents runtime) {
     T take() throws IOException;
   }
 
-  /** The usage of each pod, in the same order. A part that cannot be measured counts as zero. */
+  /** Returns the usage of each pod, in the same order. A part that cannot be measured counts as zero. */
   public List<PodDiskUsage> written(List<Pod> pods) {
     return pods(pods, measure("writable layers", runtime::layers, Map.of()), Map.of());
   }
 
-  /** The same for eviction, where a pod must not hide anything: it also walks the containers' files itself. */
+  /** Like {@link #written(List)}, but also walks the containers' files, so that no pod can evade eviction. */
   public List<PodDiskUsage> verified(List<Pod> pods, PodCgroups cgroups, Linux linux) {
     var layers = new HashMap<String, Footprint>(measure("writable layers", runtime::layers, Map.of()));
     var files = new ContainerdFiles(measure("overlay mounts", linux::mounts, List.of()));
@@ -72,7 +72,7 @@ public record DiskUsage(Volumes volumes, RuntimeContents runtime) {
     }
   }
 
-  /** The usage of one pod's containers by name. Terminated instances of a container count too. */
+  /** Returns the usage of one pod's containers by name. Terminated instances of a container count too. */
   static Map<String, Footprint> written(List<KeptContainer> containers, Map<String, Footprint> layers)
       throws IOException {
     var footprints = new HashMap<String, Footprint>();
@@ -107,7 +107,7 @@ public record DiskUsage(Volumes volumes, RuntimeContents runtime) {
     }
   }
 
-  /** The eviction message if a volume of the pod exceeds its size limit. */
+  /** Returns the eviction message if a volume of the pod exceeds its size limit. */
   public Optional<String> excess(Pod pod) throws IOException {
     return volumes.excess(pod);
   }

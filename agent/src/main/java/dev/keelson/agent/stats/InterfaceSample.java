@@ -7,9 +7,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Bytes, packets and errors of a network interface since it exists. */
+/** Bytes, packets and errors of a network interface since it was created. */
 record InterfaceSample(String name, Traffic received, Traffic sent) {
-  /** One of both directions. */
+  /** The counters of one direction. */
   record Traffic(long bytes, long packets, long errors, long dropped) {}
 
   /** The kernel writes eight numbers of each direction. */
@@ -17,7 +17,7 @@ record InterfaceSample(String name, Traffic received, Traffic sent) {
 
   private static final int NUMBERS = 16;
 
-  /** What a process sees, but for the loopback; none when it has ended. */
+  /** Reads the interfaces that a process sees, except the loopback; none if the process has exited. */
   static List<InterfaceSample> of(Path proc, long process) {
     try {
       // A container with NET_ADMIN chooses the names of its interfaces, which need not be UTF-8.

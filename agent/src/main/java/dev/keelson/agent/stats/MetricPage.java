@@ -3,9 +3,9 @@ package dev.keelson.agent.stats;
 import java.time.Instant;
 import java.util.List;
 
-/** Writes metrics in Prometheus' text format, all with the same timestamp. */
+/** Writes metrics in Prometheus' text format, all with the same timestamp. One request's thread uses an instance. */
 final class MetricPage {
-  /** Beyond it a double is not exact. */
+  /** The largest range in which a double holds every integer. */
   private static final double WHOLE_MAX = 1L << 53;
 
   private final StringBuilder text = new StringBuilder();
@@ -16,19 +16,19 @@ final class MetricPage {
     this.millis = now.toEpochMilli();
   }
 
-  /** The samples that follow are of this one, until the next begins. */
+  /** Begins a metric family, to which the following samples belong. */
   void family(String name, String type, String help) {
     family = name;
     text.append("# HELP ").append(name).append(' ').append(help).append('\n')
         .append("# TYPE ").append(name).append(' ').append(type).append('\n');
   }
 
-  /** Labels are names and values in turn. */
+  /** {@code labels} alternates between names and values. */
   void sample(long value, List<String> labels) {
     write(Long.toString(value), labels);
   }
 
-  /** Likewise; whole numbers are written as such. */
+  /** Writes whole numbers without a fraction. */
   void sample(double value, List<String> labels) {
     boolean whole = value == Math.rint(value) && Math.abs(value) < WHOLE_MAX;
     write(whole ? Long.toString((long) value) : Double.toString(value), labels);

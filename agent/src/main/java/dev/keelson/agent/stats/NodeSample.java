@@ -8,6 +8,6 @@ import java.util.List;
 /**
  * The resource usage of a node and its pods at one moment.
  *
- * @param interfaces of the machine's own network
+ * @param interfaces the interfaces of the machine's own network
  */
 record NodeSample(String name, Instant startedAt, Usage usage, List<InterfaceSample> interfaces, Capacity swap) {}

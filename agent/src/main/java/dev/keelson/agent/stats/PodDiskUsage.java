@@ -6,8 +6,8 @@ import java.util.Map;
 /**
  * The disk usage of a pod.
  *
- * @param containers what each has written to its own layer and to its logs, by its name
- * @param volumes the pod's directory, with all volumes that live and go with the pod
+ * @param containers the size of each container's writable layer and logs, by name
+ * @param volumes the pod's directory, with all volumes that are deleted with the pod
  */
 public record PodDiskUsage(Map<String, Footprint> containers, Footprint volumes) {
   public static final PodDiskUsage NOTHING = new PodDiskUsage(Map.of(), Footprint.NONE);

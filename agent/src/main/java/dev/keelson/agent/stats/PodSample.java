@@ -7,7 +7,7 @@ import java.util.List;
 /**
  * The resource usage of a pod at one moment.
  *
- * @param group where it is among the control groups
+ * @param group the path of its cgroup
  * @param interfaces none for pods on the node's own network
  */
 record PodSample(Pod pod, String group, Usage usage, List<ContainerSample> containers,

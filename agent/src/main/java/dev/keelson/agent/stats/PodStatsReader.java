@@ -50,7 +50,7 @@ record PodStatsReader(Path proc, PodCgroups cgroups) {
     return readings;
   }
 
-  /** Without the runtime's name: {@code containerd://0a1b…}. */
+  /** Returns the container id without a prefix such as {@code containerd://}. */
   private static String id(ContainerStatus status) {
     var id = status.containerID();
     return id.substring(id.lastIndexOf('/') + 1);

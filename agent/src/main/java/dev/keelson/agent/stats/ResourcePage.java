@@ -4,7 +4,7 @@ import dev.keelson.agent.cgroup.Usage;
 import java.time.Instant;
 import java.util.List;
 
-/** {@code /metrics/resource}, which autoscalers and {@code kubectl top} use. */
+/** Writes {@code /metrics/resource}, which autoscalers and {@code kubectl top} use. */
 final class ResourcePage {
   private static final double NANOS = 1e9;
 
@@ -50,7 +50,6 @@ final class ResourcePage {
     return page.toString();
   }
 
-  /** One number of each container. */
   private interface Figure {
     double of(ContainerSample container);
   }

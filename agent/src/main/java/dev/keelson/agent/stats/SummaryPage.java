@@ -23,7 +23,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 
-/** {@code /stats/summary}: one object with the usage of the node and all its pods. */
+/** Writes {@code /stats/summary}: one object with the usage of the node and all its pods. */
 final class SummaryPage {
   private final CpuRates rates;
   private final Instant now;
@@ -35,7 +35,6 @@ final class SummaryPage {
     this.capacities = Map.copyOf(capacities);
   }
 
-  /** The page, with what each pod has written and with its volumes, by its uid. */
   String write(NodeSample node, List<PodSample> pods, Map<String, PodDiskUsage> writtenByUid,
       Map<String, List<MeasuredVolume>> volumesByUid) {
     var page = Summary.empty();

@@ -83,7 +83,9 @@ public final class UsageHistory implements AutoCloseable {
     }
   }
 
-  /** As JSON, oldest first and up to now. Each sample has the mean CPU usage since the one before. */
+  /**
+   * Returns the samples as JSON, oldest first and up to now. Each sample has the mean CPU usage since the one before.
+   */
   String page() {
     var all = new ArrayList<Reading>();
     lock.lock();

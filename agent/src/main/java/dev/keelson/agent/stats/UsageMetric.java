@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.function.ToDoubleFunction;
 
 /**
- * A metric that exists for every control group.
+ * A metric that exists for every cgroup.
  *
- * @param labels names and values in turn, beside those that say whose it is
+ * @param labels alternating names and values, in addition to the labels that identify the cgroup
  */
 record UsageMetric(String name, String type, String help, List<String> labels, ToDoubleFunction<Usage> value) {
   private static final double NANOS = 1e9;

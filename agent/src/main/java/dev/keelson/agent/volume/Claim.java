@@ -25,12 +25,12 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * PersistentVolumeClaims and ephemeral volumes, whose claim is named after the pod. The pod's directory contains a link
- * to the data; deleting the directory never follows links. The volumes of CSI drivers go to {@link DriverVolume}, and
- * exports to {@link Nfs}.
+ * Sets up PersistentVolumeClaims and ephemeral volumes, whose claim is named after the pod. The pod's directory
+ * contains a link to the data; deleting the directory never follows links. The volumes of CSI drivers go to
+ * {@link DriverVolume}, and NFS exports to {@link Nfs}.
  */
 final class Claim implements VolumeKind {
-  /** In names of directories. */
+  /** The plugin's name in directory names. */
   static final String KIND = "local-volume";
 
   private final ReferencedObjects objects;
@@ -40,7 +40,7 @@ final class Claim implements VolumeKind {
   private final Nfs nfs;
   private final Homes homes;
 
-  /** By the path of the data: whether a pod is the first user of a volume must not change until it has its link. */
+  /** Locked by data path, so that a pod stays the first user of a volume until it has created its link. */
   private final KeyedLocks<Path> busy = new KeyedLocks<>();
 
   Claim(ReferencedObjects objects, String node, ClaimGroups groups, DriverVolume drivers, Nfs nfs, Homes homes) {
@@ -157,7 +157,7 @@ final class Claim implements VolumeKind {
     return volume.hasPersistentVolumeClaim() || volume.hasEphemeral();
   }
 
-  /** The name of the PersistentVolumeClaim behind a volume. */
+  /** Returns the name of the PersistentVolumeClaim behind a volume. */
   static String name(Pod pod, Volume volume) {
     var source = volume.persistentVolumeClaim();
     return source.hasClaimName() ? source.claimName() : pod.name() + "-" + volume.name();

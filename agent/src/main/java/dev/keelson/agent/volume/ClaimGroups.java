@@ -14,7 +14,7 @@ import java.nio.file.Path;
  * Applies {@code fsGroup} to persistent volumes as kubelet does for local ones: only for a pod that may write, and only
  * while no other pod uses the volume, whose files would otherwise change under it.
  *
- * @param pods has a directory for each pod
+ * @param pods the parent of the pods' directories
  */
 record ClaimGroups(Path pods, EventRecorder events) {
   /** Must be called by one pod at a time for each volume, before that pod's link to the data is created. */

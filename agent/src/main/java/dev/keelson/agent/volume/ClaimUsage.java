@@ -16,7 +16,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The disk usage of claims. Counting files can take minutes, so a scrape gets the last result and starts the next count
- * in the background. Without scrapes, nothing is counted. Any thread.
+ * in the background. Without scrapes, nothing is counted. Thread-safe.
  */
 public final class ClaimUsage {
   private static final Logger LOG = LoggerFactory.getLogger(ClaimUsage.class);
@@ -24,7 +24,7 @@ public final class ClaimUsage {
   /** Kubelet's period for volume statistics. */
   private static final Duration PAUSE_MIN = Duration.ofMinutes(1);
 
-  /** The pause is at least this many times as long as the count, which so takes about 1% of a core at most. */
+  /** The pause is at least this many times as long as the count, to use at most about 1% of a core. */
   private static final int PAUSE_FACTOR = 100;
 
   private final InstantSource clock;
@@ -39,7 +39,7 @@ public final class ClaimUsage {
     this.executor = executor;
   }
 
-  /** The last results for these directories; all others are forgotten. */
+  /** Returns the last results for these directories, and forgets all others. */
   public synchronized Map<Path, Footprint> of(Set<Path> directories) {
     if (!directories.isEmpty() && !clock.instant().isBefore(due)) {
       due = Instant.MAX;

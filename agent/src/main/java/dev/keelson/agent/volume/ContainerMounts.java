@@ -17,7 +17,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Collects the mounts of one container from volumes that are prepared. */
+/**
+ * Collects the mounts of one container from volumes that are prepared. One thread uses an instance, under the pod's
+ * lock.
+ */
 final class ContainerMounts {
   private static final Path ROOT = Path.of("/");
 
@@ -27,11 +30,7 @@ final class ContainerMounts {
   private final Map<String, String> variables;
   private final List<Entry> entries = new ArrayList<>();
 
-  /**
-   * A mount.
-   *
-   * @param whole whether it shows the top directory of its volume
-   */
+  /** A mount; {@code whole} is true if it has no subPath. */
   private record Entry(MountPoint point, boolean versioned, boolean whole) {
     Path target() {
       return ROOT.resolve(point.containerPath()).normalize();
@@ -42,7 +41,7 @@ final class ContainerMounts {
     this.directory = directory;
     this.subPaths = subPaths;
     this.container = container;
-    // As in kubelet, an empty variable counts as missing: it would show more of the volume than was meant.
+    // As in kubelet, an empty variable counts as missing: it would expose more of the volume than was meant.
     this.variables = new HashMap<>(environment);
     variables.values().removeIf(String::isEmpty);
   }

@@ -13,14 +13,14 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * The volumes of CSI drivers: inline ones, and those that {@link Claim} passes on. Preparing one only requests it;
- * {@link Volumes} waits for all of a pod's together.
+ * Sets up the volumes of CSI drivers: inline ones, and those that {@link Claim} passes on. Preparing one only requests
+ * it; {@link Volumes} waits for all of a pod's volumes together.
  *
  * <p>A link leads from the volume's name to its mount, so containers can restart without the API. It exists from the
  * request until the pod's release.
  */
 record DriverVolume(CsiVolumes csi) implements VolumeKind {
-  /** The fields of a pod's volume. */
+  /** The fields of a pod's volume that select a CSI driver. */
   static final List<String> TYPES = List.of(Volume.CSI_FIELD, Volume.AZURE_DISK_FIELD, Volume.AZURE_FILE_FIELD);
 
   @Override

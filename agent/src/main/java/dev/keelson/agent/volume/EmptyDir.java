@@ -17,7 +17,7 @@ import java.util.stream.LongStream;
 
 /** {@code emptyDir}: a directory that exists as long as its pod, on disk, in memory or in huge pages. */
 final class EmptyDir implements VolumeKind {
-  /** In names of directories. */
+  /** The plugin's name in directory names. */
   static final String KIND = "empty-dir";
 
   private static final String MEMORY = "Memory";
@@ -51,7 +51,7 @@ final class EmptyDir implements VolumeKind {
     }
   }
 
-  /** The page size of {@code HugePages} or {@code HugePages-2Mi}, which must be one that the pod requests. */
+  /** Returns the page size of {@code HugePages} or {@code HugePages-2Mi}, which must be one that the pod requests. */
   private static long pageBytes(Pod pod, String medium) throws ConfigFailure {
     if (!medium.equals(HUGE_PAGES) && !medium.startsWith(HUGE_PAGES + "-")) {
       throw new ConfigFailure("emptyDir medium " + medium + " is not supported; omit it, or use Memory or HugePages");
@@ -76,7 +76,7 @@ final class EmptyDir implements VolumeKind {
     return sizes.getFirst();
   }
 
-  /** The smallest of the node's allocatable memory, the pod's memory limit and {@code sizeLimit}; 0 is no limit. */
+  /** Returns the tmpfs size option: the least of the node's memory, the pod's memory limit and {@code sizeLimit}. */
   private String size(Pod pod, Volume volume) {
     long ofVolume = volume.emptyDir().sizeLimit().orElse(Quantity.ZERO).value();
     long ofPod = PodAmounts.cgroupLimit(pod.spec(), "memory").orElse(Quantity.ZERO).value();

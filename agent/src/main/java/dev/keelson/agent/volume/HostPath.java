@@ -14,7 +14,7 @@ import java.nio.file.Path;
 final class HostPath implements VolumeKind {
   private static final int FILE_MODE = 0644;
 
-  // Of st_mode (inode(7)).
+  // The file type bits of st_mode; see inode(7).
   private static final int TYPE = 0170000;
   private static final int SOCKET = 0140000;
   private static final int BLOCK_DEVICE = 0060000;
@@ -30,7 +30,7 @@ final class HostPath implements VolumeKind {
     return Path.of(volume.hostPath().path());
   }
 
-  /** Whether it is what its type says; the types that end in OrCreate make it. */
+  /** Checks that the path has this type. The types that end in OrCreate create a missing path. */
   static void check(Path path, HostPathType type) throws ConfigFailure, IOException {
     switch (type) {
       case UNSET, UNRECOGNIZED -> { }

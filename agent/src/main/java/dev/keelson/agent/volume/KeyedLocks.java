@@ -5,7 +5,7 @@ import java.util.Collections;
 import java.util.HashSet;
 import java.util.Set;
 
-/** One lock for each key; a key takes memory only while it is held. Not reentrant. Any thread. */
+/** One lock for each key; a key takes memory only while it is held. Not reentrant. Thread-safe. */
 public final class KeyedLocks<K> {
   private final Set<K> held = new HashSet<>();
 

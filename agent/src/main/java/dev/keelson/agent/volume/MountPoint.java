@@ -28,7 +28,7 @@ public record MountPoint(String containerPath, String hostPath, boolean readOnly
     return new MountPoint(containerPath, hostPath, readOnly, false, propagation, image);
   }
 
-  /** The same mount of an image, which is always read-only. */
+  /** Returns this mount with an image as its source, which is always read-only. */
   public MountPoint from(ImageSource source) {
     return new MountPoint(containerPath, "", true, recursiveReadOnly, propagation, Optional.of(source));
   }

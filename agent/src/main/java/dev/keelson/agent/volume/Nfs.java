@@ -23,10 +23,10 @@ import java.util.stream.Stream;
 
 /**
  * {@code nfs}: an export that is mounted for each pod. As in kubelet, {@code fsGroup} does not apply. Whether it is
- * mounted is read from the mount table, because a look at the directory blocks while the server does not respond.
+ * mounted is read from the mount table, because accessing the directory blocks while the server does not respond.
  */
 final class Nfs implements VolumeKind {
-  /** In names of directories. */
+  /** The plugin's name in directory names. */
   static final String KIND = "nfs";
 
   private static final int OUTPUT_BYTES_MAX = 4_096;
@@ -35,7 +35,7 @@ final class Nfs implements VolumeKind {
   private final String program;
   private final Duration timeout;
 
-  /** By mount point. */
+  /** The running mount programs, by mount point. */
   private final Map<Path, Process> running = new ConcurrentHashMap<>();
 
   Nfs(Mounting mounting) {
@@ -87,12 +87,12 @@ final class Nfs implements VolumeKind {
     return directory.nfsLinks().resolve(volume.name());
   }
 
-  /** Any thread. */
+  /** Whether a mount program is running for the pod. Needs no pod lock. */
   boolean isMounting(PodDirectory directory) {
     return running.keySet().stream().anyMatch(target -> target.startsWith(directory.directory()));
   }
 
-  /** Stops waiting for the server, so that the pod can be deleted. Any thread. */
+  /** Stops waiting for the server, so that the pod can be deleted. Needs no pod lock. */
   void abandon(PodDirectory directory) {
     running.forEach((target, process) -> {
       if (target.startsWith(directory.directory())) {
@@ -126,7 +126,7 @@ final class Nfs implements VolumeKind {
     return (needsBrackets ? "[" + server + "]" : server) + ":" + source.path();
   }
 
-  /** The agent retries, with an event each time, so the program does not: neither itself nor in the background. */
+  /** The agent retries, with an event each time, so the program must not retry, in the foreground or the background. */
   private static String options(PersistentVolumeSpec spec) {
     var options = new ArrayList<>(spec.mountOptions().stream()
         .flatMap(option -> Stream.of(option.split(",", -1))).filter(option -> !option.isEmpty())

@@ -17,7 +17,7 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The usage of NFS volumes, which as in kubelet is that of the server's file system. Any thread. */
+/** The usage of NFS volumes, which as in kubelet is that of the server's file system. Thread-safe. */
 final class NfsStatistics {
   private static final Logger LOG = LoggerFactory.getLogger(NfsStatistics.class);
 
@@ -35,7 +35,7 @@ final class NfsStatistics {
     this.nfs = nfs;
     this.linux = linux;
     this.clock = clock;
-    // A system call that blocks would keep the carrier of a virtual thread.
+    // A system call that blocks would pin the carrier of a virtual thread.
     this.cache = new StatisticsCache<>(clock, query -> Threads.startPlatform("NFS statistics", query));
   }
 

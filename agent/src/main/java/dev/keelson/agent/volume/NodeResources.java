@@ -7,7 +7,6 @@ import java.util.Map;
 
 /** The allocatable resources of the node, as reported to the API. Rarely needed, so they are read on demand. */
 record NodeResources(ReferencedObjects objects, String node) {
-  /** By resource. */
   Map<String, String> allocatable() throws InterruptedException {
     return objects.object(Node.TYPE, ObjectKey.of(node)).orElse(Node.ABSENT).status().allocatable().texts();
   }

@@ -25,7 +25,7 @@ import java.util.TreeMap;
 final class Projection {
   private static final int MODE_USUAL = 0644;
 
-  /** For tokens when the container's user is known. */
+  /** The mode of tokens when the container's user is known. */
   private static final int TOKEN_MODE = 0600;
 
   private final ReferencedObjects objects;
@@ -41,7 +41,7 @@ final class Projection {
     this.node = node;
   }
 
-  /** The files of a volume of the kind {@code configMap}, {@code secret}, {@code downwardAPI} or {@code projected}. */
+  /** Returns the files of a {@code configMap}, {@code secret}, {@code downwardAPI} or {@code projected} volume. */
   SortedMap<String, Content> files(Pod pod, Volume volume) throws ConfigFailure, InterruptedException {
     var files = new VolumeContents();
     if (volume.hasProjected()) {

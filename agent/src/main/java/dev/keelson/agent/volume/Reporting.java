@@ -6,8 +6,8 @@ import dev.keelson.orchestrator.client.event.EventRecorder;
 import dev.keelson.orchestrator.client.event.EventType;
 
 /**
- * Passes on failures that no caller waits for: those of a pod as events, those of the node to its readiness. Any
- * thread.
+ * Passes on failures that no caller waits for: those of a pod as events, those of the node to its readiness.
+ * Thread-safe.
  */
 final class Reporting implements EventRecorder {
   private volatile Targets targets = new Targets(EventRecorder.NONE, PartHealth.IGNORED);

@@ -10,14 +10,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Counts and times the setup of volumes. Any thread. */
+/** Counts and times the setup of volumes. Thread-safe. */
 final class StorageOperations {
   static final String CLAIMS = "kubernetes.io/" + Claim.KIND;
   static final String NFS = "kubernetes.io/" + Nfs.KIND;
 
   private static final String MOUNT = "volume_mount";
 
-  /** Kubelet's names, by the field of a volume. The container runtime mounts image volumes, so they have none. */
+  /**
+   * Kubelet's plugin names, by the field of a volume. The container runtime mounts image volumes, so they have none.
+   */
   private static final Map<String, String> PLUGINS = Map.of(
       Volume.EMPTY_DIR_FIELD, "kubernetes.io/empty-dir", Volume.HOST_PATH_FIELD, "kubernetes.io/host-path",
       Volume.CONFIG_MAP_FIELD, "kubernetes.io/configmap", Volume.SECRET_FIELD, "kubernetes.io/secret",

@@ -24,12 +24,12 @@ import org.slf4j.LoggerFactory;
 /**
  * {@code subPath}: mounts a part of a volume. Containers can write to volumes, so a link in it may lead anywhere, and
  * may change between a check and the mount. Therefore the kernel opens the path without leaving the volume, and the
- * opened file is mounted instead of a name.
+ * opened file is mounted instead of a name. Thread-safe.
  */
 final class SubPaths {
   private static final Logger LOG = LoggerFactory.getLogger(SubPaths.class);
 
-  /** Volume, container, number. */
+  /** The depth of a mount point: volume, container, index. */
   private static final int PLACE_DEPTH = 3;
 
   /** Twice PATH_MAX. With escapes it stays well below the 64 KiB that runc accepts for a line of the mount table. */
@@ -115,8 +115,9 @@ final class SubPaths {
   }
 
   /**
-   * Unmounts parts that their pods have moved very deep. The mount table has the whole path, and with such a line in it
-   * runc starts no container on the node. A running container is not affected, because it has its own mount.
+   * Unmounts subPaths that their pods have moved to a very long path. The mount table has the whole path, and with such
+   * a line in it runc starts no container on the node. A running container is not affected, because it has its own
+   * mount.
    */
   void detachOverlong(Path pods) throws IOException {
     long before = binds.get();

@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Service account tokens, one for each pod and audience, renewed long before they expire. Any thread. */
+/** Caches a service account token for each pod and audience, and renews it long before it expires. Thread-safe. */
 final class Tokens {
   private static final long SECONDS_USUAL = 3600;
 
@@ -37,12 +37,12 @@ final class Tokens {
     this.clock = clock;
   }
 
-  /** The token that an item {@code serviceAccountToken} of a volume asks for. */
+  /** Returns the token for a {@code serviceAccountToken} projection. */
   String token(Pod pod, ServiceAccountTokenProjection source) {
     return current(pod, source.audience(), source.expirationSeconds()).text();
   }
 
-  /** The same with its expiry, as in the status of a TokenRequest. */
+  /** Returns a token with its expiry, as in the status of a TokenRequest. */
   TokenRequestStatus status(Pod pod, String audience, OptionalLong seconds) {
     var token = current(pod, audience, seconds);
     return TokenRequestStatus.empty().setToken(token.text()).setExpirationTimestamp(token.end());

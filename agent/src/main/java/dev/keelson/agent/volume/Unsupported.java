@@ -17,7 +17,6 @@ final class Unsupported {
 
   private Unsupported() {}
 
-  /** The error for a volume of an unsupported type. */
   static ConfigFailure kind(View volume) {
     for (var field : volume.json().properties()) {
       var kind = field.getKey();

@@ -17,20 +17,20 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Decides when the files of a pod's volumes must be checked again: immediately when a relevant part of the pod has
- * changed, otherwise about every minute, because ConfigMaps, Secrets and tokens change independently. Any thread.
- * The worker "volumes" runs the periodic round.
+ * changed, otherwise about every minute, because ConfigMaps, Secrets and tokens change independently. Thread-safe; the
+ * worker "volumes" runs the periodic round.
  */
 final class Updates implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Updates.class);
 
-  /** As kubelet looks after its pods. */
+  /** Kubelet's sync period. */
   private static final Duration PERIOD = Duration.ofMinutes(1);
 
   private final Consumer<Pod> update;
   private final Runnable round;
   private final Worker worker;
 
-  /** The newest that is known of each pod, by uid. */
+  /** The newest known version of each pod, by uid. */
   private final Map<String, Pod> pods = new ConcurrentHashMap<>();
 
   /**
@@ -49,7 +49,7 @@ final class Updates implements AutoCloseable {
     worker.start();
   }
 
-  /** Its files are being made for this version; a report of the pod's node that comes meanwhile changes nothing. */
+  /** Records the version of the pod whose files are being written, so that a mere status update causes no rewrite. */
   void making(String uid, Pod pod) {
     pods.put(uid, pod);
   }
@@ -61,7 +61,7 @@ final class Updates implements AutoCloseable {
     }
   }
 
-  /** What may change; most changes of a pod are reports of its own node. */
+  /** Returns the mutable fields that volumes depend on. Most changes of a pod are only status updates. */
   private static List<Object> content(Pod pod) {
     return List.of(pod.metadata().labels(), pod.metadata().annotations(), PodSize.of(pod));
   }
@@ -70,7 +70,6 @@ final class Updates implements AutoCloseable {
     pods.remove(uid);
   }
 
-  /** The newest version of each pod. */
   Collection<Pod> pods() {
     return pods.values();
   }

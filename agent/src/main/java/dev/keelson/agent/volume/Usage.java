@@ -11,7 +11,7 @@ import java.util.Optional;
 final class Usage {
   private Usage() {}
 
-  /** Why the pod has to go, when one of its directories has outgrown its {@code sizeLimit}; in kubelet's words. */
+  /** Returns kubelet's eviction message if one of the pod's directories exceeds its {@code sizeLimit}. */
   static Optional<String> excess(PodDirectory directory, Pod pod) throws IOException {
     for (var volume : pod.spec().volumes()) {
       var limit = volume.emptyDir().sizeLimitText();

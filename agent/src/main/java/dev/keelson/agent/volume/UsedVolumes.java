@@ -7,21 +7,21 @@ import dev.keelson.orchestrator.types.core.v1.Volume;
 import java.util.HashSet;
 import java.util.List;
 
-/** Finds the volumes of a pod that containers use. As in kubelet, the others are not made and cannot hold a pod up. */
+/** Finds the volumes of a pod that containers use. As in kubelet, the others are not set up and cannot block a pod. */
 final class UsedVolumes {
   private UsedVolumes() {}
 
-  /** Those of init containers and main containers. */
+  /** Returns the volumes of init containers and main containers. */
   static List<Volume> atStart(Pod pod) {
     return usedBy(pod, Containers.withResources(pod.spec()));
   }
 
-  /** Also those of ephemeral containers. */
+  /** Returns the volumes of all containers, including ephemeral ones. */
   static List<Volume> all(Pod pod) {
     return usedBy(pod, Containers.all(pod.spec()));
   }
 
-  /** Those of one container that were not needed at the pod's start. */
+  /** Returns the volumes of one container that were not needed at the pod's start. */
   static List<Volume> addedBy(Pod pod, Container container) {
     var made = atStart(pod);
     return usedBy(pod, List.of(container)).stream().filter(volume -> !made.contains(volume)).toList();

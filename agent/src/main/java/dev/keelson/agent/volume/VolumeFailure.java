@@ -28,7 +28,7 @@ public final class VolumeFailure extends Exception {
     return new VolumeFailure(OVER_LIMIT, "Node has reached its volume attachment limit, rejecting pod " + pod);
   }
 
-  /** Of a volume of a pod, by its name there. */
+  /** Describes the failure of a volume, which is named as in its pod's spec. */
   static VolumeFailure of(String volume, Exception cause) {
     // The message of most exceptions about files is only a path; their class says what happened.
     boolean needsClass =
@@ -40,17 +40,17 @@ public final class VolumeFailure extends Exception {
     return new VolumeFailure("MountVolume.SetUp failed for volume \"" + volume + "\" : " + why);
   }
 
-  /** Of the volumes of CSI drivers, whose messages are complete. */
+  /** Wraps the failure of a CSI volume, whose message is already complete. */
   static VolumeFailure of(CsiFailure cause) {
     return new VolumeFailure(cause.text());
   }
 
-  /** The event's reason. */
+  /** Returns the event's reason. */
   public String reason() {
     return reason;
   }
 
-  /** The event's message; never null, other than a Throwable's. */
+  /** Returns the event's message, which is never null. */
   public String text() {
     return String.valueOf(getMessage());
   }

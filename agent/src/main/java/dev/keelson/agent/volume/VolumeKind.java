@@ -8,14 +8,10 @@ import java.nio.file.Path;
 
 /** The implementation of one kind of volume. Called by one thread at a time for each pod. */
 interface VolumeKind {
-  /**
-   * Makes what is not there yet.
-   *
-   * @param volume as the pod's spec has it
-   */
+  /** Sets the volume up. Idempotent. */
   void prepare(PodDirectory directory, Pod pod, Volume volume) throws ConfigFailure, IOException, InterruptedException;
 
-  /** Where it is, once it is prepared. */
+  /** Returns the path of a prepared volume on the node. */
   Path place(PodDirectory directory, Volume volume) throws IOException;
 
   /** Whether containers can never write there, whatever they ask for. */

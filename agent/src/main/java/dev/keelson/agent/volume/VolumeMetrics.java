@@ -23,7 +23,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The number of volumes, and the statistics of claims. Any thread.
+ * Provides the metrics for the number of volumes and the usage of claims. Thread-safe.
  *
  * <p>Capacity and free space of a local claim are those of its file system or quota, which it shares with others unless
  * its size is enforced. The usage is the claim's own. CSI drivers report all three.
@@ -40,7 +40,7 @@ public final class VolumeMetrics {
     this.usage = new ClaimUsage(clock, executor);
   }
 
-  /** Reads the volumes of these pods, which are all of the node. */
+  /** Reads the volumes of these pods, which must be all pods of the node. */
   public List<Family> read(Collection<Pod> pods) {
     var totals = new HashMap<Map<String, String>, Double>();
     var claims = new HashMap<Map<String, String>, Path>();
@@ -71,7 +71,7 @@ public final class VolumeMetrics {
     return Map.of("namespace", pod.namespace(), "persistentvolumeclaim", claim);
   }
 
-  /** What drivers and NFS servers report about claims. */
+  /** Returns what drivers and NFS servers report about claims. */
   private Map<Map<String, String>, VolumeStats> reported(Collection<Pod> pods) {
     var measured = volumes.measured(pods);
     var reported = new HashMap<Map<String, String>, VolumeStats>();

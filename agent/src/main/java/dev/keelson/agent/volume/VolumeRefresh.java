@@ -19,7 +19,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Brings the files of volumes up to date, under their pod's lock. {@link Updates} decides when. Any thread.
+ * Brings the files of volumes up to date, under their pod's lock. {@link Updates} decides when. Thread-safe.
  *
  * @param roundKinds creates the kinds for one pass over all pods, which share what they read from the API
  */
@@ -57,7 +57,7 @@ record VolumeRefresh(Path pods, KeyedLocks<String> busy, Updates updates, Volume
     try {
       if (Files.isDirectory(PodDirectory.of(pods, pod).directory()) && !removal.isPending(pod.uid())) {
         all(PodDirectory.of(pods, pod), pod, reading);
-      } else { // it has gone meanwhile, or is not there yet
+      } else { // the pod is gone, or its directory does not exist yet
         updates.forget(pod.uid());
       }
     } finally {
@@ -65,7 +65,7 @@ record VolumeRefresh(Path pods, KeyedLocks<String> busy, Updates updates, Volume
     }
   }
 
-  /** What cannot be read now stays as it is, whatever the reason: the pod's other volumes wait behind it. */
+  /** Leaves a volume unchanged after any failure, so that the pod's other volumes are still updated. */
   private void all(PodDirectory directory, Pod pod, VolumeKinds reading) {
     for (var volume : UsedVolumes.all(pod)) {
       try {
@@ -101,7 +101,7 @@ record VolumeRefresh(Path pods, KeyedLocks<String> busy, Updates updates, Volume
     }
   }
 
-  /** Only the volumes with service account tokens. Throws if one keeps its old token. */
+  /** Refreshes only the volumes with service account tokens. Throws if one keeps its old token. */
   private void tokens(PodDirectory directory, Pod pod) throws ConfigFailure, IOException, InterruptedException {
     if (PodPhases.isEnded(pod)) {
       return;

@@ -11,7 +11,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Deletes the directories of pods that are gone, and remembers those that could not be deleted yet. Any thread. */
+/** Deletes the directories of pods that are gone, and remembers those that could not be deleted yet. Thread-safe. */
 final class VolumeRemoval {
   private static final Logger LOG = LoggerFactory.getLogger(VolumeRemoval.class);
 
@@ -62,7 +62,7 @@ final class VolumeRemoval {
     }
   }
 
-  /** Passes over pods that are busy. */
+  /** Skips pods that are busy. */
   void retryAll() {
     for (var uid : leftBehind) {
       if (busy.tryLock(uid)) {

@@ -14,7 +14,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** Creates a pod's volumes, and resolves the mounts and block devices of its containers. Blocks. */
+/**
+ * Creates a pod's volumes, and resolves the mounts and block devices of its containers. Blocks the calling pod thread.
+ */
 record VolumeSetup(Path pods, VolumeKinds kinds, SubPaths parts, CsiVolumes csi, VolumeStatistics statistics,
     InstantSource clock) {
   /** A piece of work for one volume. */
@@ -30,7 +32,7 @@ record VolumeSetup(Path pods, VolumeKinds kinds, SubPaths parts, CsiVolumes csi,
       attempt(volume.name(), () -> kinds.of(volume).prepare(PodDirectory.of(pods, pod), pod, volume));
       succeeded = true;
     } finally {
-      if (csi.driver(pod.uid(), volume.name()).isEmpty()) { // its worker counts the attempts
+      if (csi.driver(pod.uid(), volume.name()).isEmpty()) { // a CSI volume's worker counts its own attempts
         var duration = Duration.between(began, clock.instant());
         statistics.operations().mounted(statistics.plugin(pod, volume), succeeded, duration);
       }

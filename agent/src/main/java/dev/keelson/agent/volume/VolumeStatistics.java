@@ -19,16 +19,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Reads the state and the usage of volumes. Any thread; takes no pod's lock. */
+/** Reads the state and the usage of volumes. Thread-safe; takes no pod's lock. */
 record VolumeStatistics(Path pods, VolumeKinds kinds, CsiVolumes csi, Nfs nfs, NfsStatistics nfsStatistics,
     Linux linux, StorageOperations operations) {
-  /** Kubelet's name for the type of a volume that has no driver. */
+  /** Returns kubelet's plugin name for the type of a volume that has no driver. */
   Optional<String> plugin(Pod pod, Volume volume) {
     return nfs.has(PodDirectory.of(pods, pod), volume) ? Optional.of(StorageOperations.NFS)
         : StorageOperations.plugin(volume);
   }
 
-  /** Where a volume is; empty unless it is set up. */
+  /** Returns a volume's path; empty unless the volume is set up. */
   Optional<Path> prepared(Pod pod, Volume volume) {
     try {
       var directory = PodDirectory.of(pods, pod);

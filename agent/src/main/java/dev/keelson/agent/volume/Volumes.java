@@ -32,14 +32,14 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * The volumes of a node's pods. Connects {@link VolumeSetup}, {@link VolumeRefresh}, {@link VolumeRemoval} and
- * {@link VolumeStatistics}, which do the work. Any thread; operations for the same pod run one after another.
+ * Manages the volumes of a node's pods. Connects {@link VolumeSetup}, {@link VolumeRefresh}, {@link VolumeRemoval} and
+ * {@link VolumeStatistics}, which do the work. Thread-safe; operations for the same pod run one after another.
  */
 public final class Volumes implements AutoCloseable {
   /** How long a pod waits for CSI drivers before it gets an event; a little longer than one call may take. */
   private static final Duration DRIVER_WAIT = Duration.ofSeconds(123);
 
-  /** The same for an ephemeral container, behind which the pod's other containers wait. */
+  /** The shorter wait for an ephemeral container, which blocks the pod's other containers meanwhile. */
   private static final Duration ADDED_DRIVER_WAIT = Duration.ofSeconds(10);
 
   /** Pods take turns, because an update holds the files of a volume in the heap. */
@@ -60,7 +60,7 @@ public final class Volumes implements AutoCloseable {
   private final Nfs nfs;
   private final Homes homes;
 
-  /** Uids of pods that had something here when the agent started. */
+  /** The uids of the pods that had a directory when the agent started. */
   private final List<String> found;
   /** Whether the last {@link #checkNode} has failed. */
   private volatile boolean failing;
@@ -95,12 +95,12 @@ public final class Volumes implements AutoCloseable {
         pods, busy, updates, kinds, () -> kindsReading.apply(objects.round()), nfs, removal, reporting);
   }
 
-  /** The drivers have unpublished all volumes of the pod. */
+  /** Called when the drivers have unpublished all volumes of the pod. */
   private void released(String podUid) {
     removal.retry(podUid);
   }
 
-  /** Sets who is notified of problems with running pods, and of those that affect all pods. */
+  /** Sets the receivers for problems of running pods, and for problems that affect all pods. */
   public void reportTo(EventRecorder events, PartHealth health) {
     reporting.to(events, health);
   }
@@ -109,12 +109,12 @@ public final class Volumes implements AutoCloseable {
     return homes;
   }
 
-  /** For the registry of plugins. */
+  /** Returns the handler of CSI drivers, for the plugin registry. */
   public CsiDrivers drivers() {
     return csi.drivers();
   }
 
-  /** The periodic round; see {@link VolumeRefresh#updateAll}. */
+  /** Runs the periodic round; see {@link VolumeRefresh#updateAll}. */
   void updateAll(Duration turn) {
     checkNode(true);
     try {
@@ -125,7 +125,7 @@ public final class Volumes implements AutoCloseable {
     }
   }
 
-  /** Every pod needs a directory, and a mount table that the agent and the OCI runtime can read. */
+  /** Checks what every pod needs: a writable directory, and a mount table that the OCI runtime can read. */
   private void checkNode(boolean readsMounts) {
     try {
       pods.getFileSystem().provider().checkAccess(pods, AccessMode.WRITE);
@@ -143,23 +143,20 @@ public final class Volumes implements AutoCloseable {
   /**
    * Finds existing volumes.
    *
-   * @param podsDirectory has a directory for each pod, named by its uid; local volumes are beside it
-   * @param memoryBytes what the node has for pods
+   * @param podsDirectory contains a directory for each pod, named by its uid; local volumes are beside it
+   * @param memoryBytes the node's allocatable memory
    */
   public static Volumes open(Path podsDirectory, ApiClient client, String nodeName, long memoryBytes,
       InstantSource clock, PluginDirectories plugins) throws IOException {
     var pods = Files.createDirectories(podsDirectory).toRealPath();
-    Permissions.set(pods, Permissions.PRIVATE_DIRECTORY); // secrets are there, which every container may read
+    Permissions.set(pods, Permissions.PRIVATE_DIRECTORY); // it holds secret files whose own modes let anyone read them
     var volumes = new Volumes(podsDirectory, client, nodeName, memoryBytes, clock, new NativeLinux(), plugins);
     volumes.drivers().start();
     volumes.updates.start();
     return volumes;
   }
 
-  /**
-   * Makes the volumes that a pod's own containers use and that are not there yet. What fails may be there when this is
-   * tried again.
-   */
+  /** Sets up the missing volumes of a pod's init and main containers. May be retried after a failure. */
   public void prepare(Pod pod) throws VolumeFailure, InterruptedException {
     checkNode(parts.mayExist());
     busy.lock(pod.uid());
@@ -181,7 +178,7 @@ public final class Volumes implements AutoCloseable {
     nfs.abandon(new PodDirectory(pods.resolve(podUid)));
   }
 
-  /** The CSI and NFS volumes whose usage is known, by the uids of these pods. Waits two seconds at most. */
+  /** Returns the CSI and NFS volumes whose usage is known, by pod uid. Waits two seconds at most. */
   public Map<String, List<MeasuredVolume>> measured(Collection<Pod> known) {
     return statistics.measured(known);
   }
@@ -191,9 +188,9 @@ public final class Volumes implements AutoCloseable {
   }
 
   /**
-   * What a container finds mounted. Volumes that only ephemeral containers use are made now.
+   * Returns a container's mounts. Volumes that only ephemeral containers use are set up now.
    *
-   * @param environment its variables, for {@code subPathExpr}
+   * @param environment the container's variables, for {@code subPathExpr}
    */
   public List<MountPoint> mounts(Pod pod, Container container, Map<String, String> environment)
       throws VolumeFailure, InterruptedException {
@@ -211,7 +208,7 @@ public final class Volumes implements AutoCloseable {
     }
   }
 
-  /** A container's raw block volumes, after its {@link #mounts}. */
+  /** Returns a container's raw block volumes. Call {@link #mounts} first. */
   public List<BlockDevice> devices(Pod pod, Container container) throws VolumeFailure, InterruptedException {
     return setup.devices(pod, container);
   }
@@ -221,7 +218,7 @@ public final class Volumes implements AutoCloseable {
     return new EnvFiles(linux, PodDirectory.of(pods, pod));
   }
 
-  /** The pod has changed, or was found: its files are kept up to date from now on. */
+  /** Keeps the files of a changed or adopted pod up to date from now on. */
   public void refresh(Pod pod) {
     updates.changed(pod.uid(), pod);
   }
@@ -240,7 +237,7 @@ public final class Volumes implements AutoCloseable {
     refresh.update(pod);
   }
 
-  /** Has the drivers unpublish the volumes of a pod that has ended, and waits for that. Retried in the background. */
+  /** Unpublishes the CSI volumes of a terminated pod, and waits for that. Failures are retried in the background. */
   public void unpublish(String podUid) throws VolumeFailure, InterruptedException {
     if (csi.has(podUid)) {
       remove(podUid);
@@ -270,14 +267,14 @@ public final class Volumes implements AutoCloseable {
   }
 
   /**
-   * What a pod's directory takes of the node's disk: volumes, {@code /etc/hosts} and termination messages. Volumes in
-   * memory and the data of claims are not in it. Nothing for a pod that is not here.
+   * Returns the disk usage of a pod's directory: volumes, {@code /etc/hosts} and termination messages, but neither
+   * volumes in memory nor the data of claims. Zero for an unknown pod.
    */
   public Footprint footprint(String podUid) throws IOException {
     return FileTree.footprint(pods.resolve(podUid));
   }
 
-  /** Why a pod has to be evicted, when one of its {@code emptyDir}s has outgrown its limit. */
+  /** Returns the eviction message if one of the pod's {@code emptyDir}s exceeds its limit. */
   public Optional<String> excess(Pod pod) throws IOException {
     return Usage.excess(PodDirectory.of(pods, pod), pod);
   }
@@ -285,7 +282,7 @@ public final class Volumes implements AutoCloseable {
   /**
    * Removes the volumes of pods that were deleted while no agent was running.
    *
-   * @param uids of all pods that still exist
+   * @param uids the uids of all pods that still exist
    */
   public void removeOthers(Collection<String> uids) {
     found.stream().filter(uid -> !uids.contains(uid)).forEach(this::remove);

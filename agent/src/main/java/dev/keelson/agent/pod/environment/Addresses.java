@@ -2,9 +2,9 @@ package dev.keelson.agent.pod.environment;
 
 import java.util.List;
 
-/** Where a pod and its node are, the usual address first; none while that is not known. */
+/** The IP addresses of a pod and of its node, the primary first; empty while they are unknown. */
 public record Addresses(List<String> pod, List<String> host) {
-  /** For what is written before a pod has an address. */
+  /** Used for files that are written before the pod has an address. */
   public static final Addresses UNKNOWN = new Addresses(List.of(), List.of());
 
   public Addresses {

@@ -10,7 +10,7 @@ public final class ConfigFailure extends Exception {
     super(message);
   }
 
-  /** Never null, other than a Throwable's. */
+  /** Returns the message, which is never null. */
   public String text() {
     return String.valueOf(getMessage());
   }

@@ -34,7 +34,7 @@ public record DnsConfig(List<String> servers, List<String> searches, List<String
     return config;
   }
 
-  /** Without the root, which systemd-resolved writes as "search ." and with which older musl resolves nothing. */
+  /** Drops the root domain: systemd-resolved writes "search .", with which older musl resolves nothing. */
   private static List<String> domains(List<String> words) {
     return words.stream().map(word -> word.endsWith(".") ? word.substring(0, word.length() - 1) : word)
         .filter(domain -> !domain.isEmpty()).toList();

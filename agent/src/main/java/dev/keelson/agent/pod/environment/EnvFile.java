@@ -35,7 +35,7 @@ public final class EnvFile {
     this.lines = LINE_END.splitAsStream(text.substring(text.startsWith(BYTE_ORDER_MARK) ? 1 : 0)).iterator();
   }
 
-  /** The values of these keys. As in kubelet, the first assignment counts, and what follows the last is not checked. */
+  /** Looks up the keys. As in kubelet, the first assignment counts, and parsing stops when all keys are found. */
   static Map<String, String> find(byte[] content, Set<String> keys) throws ConfigFailure {
     if (content.length > BYTES_MAX) {
       throw new ConfigFailure("it is larger than " + (BYTES_MAX >> 20) + " MiB");

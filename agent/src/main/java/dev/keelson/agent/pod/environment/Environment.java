@@ -13,7 +13,7 @@ import java.util.Map;
 
 /**
  * Computes the environment variables of containers: first those of services, then {@code envFrom}, then {@code env};
- * later ones win. Any thread; callers wait for the API.
+ * later ones win. Thread-safe; calls block on the API.
  */
 public final class Environment {
   /** The API's own service, whose variables every pod gets. */
@@ -22,17 +22,13 @@ public final class Environment {
   private final ReferencedObjects objects;
   private final Map<String, String> allocatable;
 
-  /**
-   * For one node.
-   *
-   * @param allocatable what it has for pods, by resource
-   */
+  /** {@code allocatable} has the node's allocatable resources, by name. */
   public Environment(ReferencedObjects objects, Map<String, String> allocatable) {
     this.objects = objects;
     this.allocatable = Map.copyOf(allocatable);
   }
 
-  /** The variables of a container, without those of its image. */
+  /** Returns the variables of a container, without those of its image. */
   public Map<String, String> of(Pod pod, Container container, Addresses addresses, EnvFile.Reader files)
       throws ConfigFailure, InterruptedException {
     var variables = new Variables(pod, container, addresses, objects, allocatable,
@@ -55,7 +51,7 @@ public final class Environment {
     }
   }
 
-  /** A command or its arguments, with the values of variables in them. */
+  /** Expands the variables in a command or its arguments. */
   public static List<String> expand(List<String> texts, Map<String, String> environment) throws ConfigFailure {
     var expanded = new ArrayList<String>();
     var budget = new TextBudget();
@@ -66,8 +62,8 @@ public final class Environment {
   }
 
   /**
-   * The command of a probe. As in kubelet, only {@code env} counts, as it is written: a variable with {@code valueFrom}
-   * is empty, so that no Secret gets into an event.
+   * Expands the command of a probe. As in kubelet, only {@code env} counts, as it is written: a variable with
+   * {@code valueFrom} is empty, so that no Secret gets into an event.
    */
   public static List<String> expandAsWritten(List<String> texts, Container container) throws ConfigFailure {
     var written = new LinkedHashMap<String, String>();
@@ -75,7 +71,7 @@ public final class Environment {
     return expand(texts, written);
   }
 
-  /** A static pod may be what the API is served by: it does not wait for it. */
+  /** A static pod does not wait for the API, which may depend on that pod. */
   private List<Service> known(Pod pod) throws InterruptedException {
     try {
       return services(pod);

@@ -8,7 +8,7 @@ import java.util.function.UnaryOperator;
 public final class Expansion {
   private Expansion() {}
 
-  /** What names no variable stays as it is written. */
+  /** Leaves references to unknown variables as they are. */
   static String expand(String text, Map<String, String> variables) throws ConfigFailure {
     return expand(text, name -> variables.getOrDefault(name, "$(" + name + ")"));
   }

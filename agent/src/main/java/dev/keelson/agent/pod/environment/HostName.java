@@ -4,17 +4,17 @@ import dev.keelson.orchestrator.types.core.v1.Pod;
 
 /** Computes the host name of a pod. */
 public final class HostName {
-  /** Linux takes no longer one. */
+  /** The limit of Linux. */
   private static final int CHARS_MAX = 63;
 
   private HostName() {}
 
-  /** Of a pod; empty for one on its node's network, which has its node's name. */
+  /** Returns the host name, or an empty string for a hostNetwork pod, which uses its node's name. */
   public static String of(Pod pod) {
     return pod.spec().hostNetwork() ? "" : ofItsOwn(pod);
   }
 
-  /** As {@link #of}, with the domain after it where {@code setHostnameAsFQDN} asks for that. */
+  /** Like {@link #of(Pod)}, but returns the fully qualified name if {@code setHostnameAsFQDN} is set. */
   public static String of(Pod pod, String domain) {
     var name = of(pod);
     var full = full(pod, domain);
@@ -22,7 +22,7 @@ public final class HostName {
     return asked && !name.isEmpty() && !full.isEmpty() ? full : name;
   }
 
-  /** {@code name.subdomain.namespace.svc.domain}; empty for a pod without a subdomain, or with an override. */
+  /** Returns {@code name.subdomain.namespace.svc.domain}; empty for a pod without a subdomain, or with an override. */
   static String full(Pod pod, String domain) {
     var subdomain = pod.spec().subdomain();
     return subdomain.isEmpty() || !override(pod).isEmpty() ? ""

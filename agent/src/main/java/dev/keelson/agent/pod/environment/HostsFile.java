@@ -22,10 +22,10 @@ public final class HostsFile {
   private HostsFile() {}
 
   /**
-   * The file's text.
+   * Returns the file's text.
    *
-   * @param domain of the cluster
-   * @param nodeHosts the node's own file, which pods on its network see
+   * @param domain the cluster domain
+   * @param nodeHosts the text of the node's own file, for hostNetwork pods
    */
   public static String text(Pod pod, List<String> podAddresses, String domain, String nodeHosts) {
     boolean ofNode = pod.spec().hostNetwork();

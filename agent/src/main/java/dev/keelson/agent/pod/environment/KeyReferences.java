@@ -12,10 +12,11 @@ import java.util.Set;
 
 /**
  * Resolves the variables of one container that select a key of an env file, a ConfigMap or a Secret. Thousands of them
- * may name the same one, so each is read once, and only the selected values are kept.
+ * may name the same one, so each is read once, and only the selected values are kept. The thread that creates the
+ * container uses an instance.
  */
 final class KeyReferences {
-  /** Links give one file any number of paths. */
+  /** The limit for all env files together, because links can give one file any number of paths. */
   private static final int FILE_BYTES_MAX = 16 << 20;
 
   private final String namespace;

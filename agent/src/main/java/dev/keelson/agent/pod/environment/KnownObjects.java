@@ -13,15 +13,15 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The last version that was read of each object: all that pods keep, and a bounded number of others. Beyond a total
- * size the largest are dropped, so that one tenant's ConfigMaps neither fill the heap nor displace small objects.
- * Any thread.
+ * Caches the last version read of each object: all objects that pods have pinned with {@link #keep}, and a bounded
+ * number of others. Beyond a total size the largest are dropped, so that one tenant's ConfigMaps neither fill the heap
+ * nor displace small objects. Thread-safe.
  */
 final class KnownObjects {
   private static final int OTHERS_MAX = 256;
   private static final long BYTES_MAX = 32 << 20;
 
-  /** What a field or an element takes on the heap, apart from its text. */
+  /** The heap size of a JSON field or element, apart from its text. */
   private static final int NODE_BYTES = 64;
 
   private record Version(List<ObjectNode> objects, long bytes) {}

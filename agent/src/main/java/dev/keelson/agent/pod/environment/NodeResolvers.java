@@ -21,7 +21,7 @@ public record NodeResolvers(Optional<Path> file) {
   private static final Path BEHIND_STUB = Path.of("/run/systemd/resolve/resolv.conf");
   private static final Set<String> STUB = Set.of("127.0.0.53", "127.0.0.54");
 
-  /** Of a value of {@code --resolv-conf}. */
+  /** Parses the value of {@code --resolv-conf}. */
   public static NodeResolvers of(String path) {
     return path.isEmpty() ? NONE : new NodeResolvers(Optional.of(Path.of(path).toAbsolutePath()));
   }

@@ -13,24 +13,24 @@ import java.util.stream.Stream;
 
 /** Computes how a pod resolves names: from its {@code dnsPolicy}, then its {@code dnsConfig}. */
 public final class PodDns {
-  /** What resolvers read; more would be refused by some and ignored by others. */
+  /** The limits of resolvers, which reject or ignore further entries. */
   private static final int SERVERS_MAX = 3;
 
   private static final int SEARCHES_MAX = 32;
   private static final int SEARCH_CHARS_MAX = 2048;
 
-  /** So that {@code service.namespace} and {@code service.namespace.svc} are looked for in the cluster first. */
+  /** Makes resolvers look up {@code service.namespace} and {@code service.namespace.svc} in the cluster first. */
   private static final String NDOTS = "ndots:5";
 
   private PodDns() {}
 
   /**
-   * What a pod's {@code resolv.conf} has to say.
+   * Returns the content of a pod's {@code resolv.conf}.
    *
-   * @param clusterDnsAddress empty when the cluster has no DNS: its pods resolve as their node does
-   * @param domain of the cluster, such as {@code cluster.local}
-   * @param node of {@link NodeResolvers#read}
-   * @param nodeAddresses their IP families matter if nothing is inherited from the node
+   * @param clusterDnsAddress empty if the cluster has no DNS; pods then use the node's settings
+   * @param domain the cluster domain, such as {@code cluster.local}
+   * @param node the result of {@link NodeResolvers#read}
+   * @param nodeAddresses used for their IP families if nothing is inherited from the node
    */
   public static DnsConfig of(Pod pod, String clusterDnsAddress, String domain, Optional<DnsConfig> node,
       List<String> nodeAddresses) {
@@ -44,13 +44,16 @@ public final class PodDns {
     return bounded(extended(base, spec.dnsConfig()));
   }
 
-  /** As with kubelet. Given an empty configuration, the container runtime would copy the node's file. */
+  /**
+   * Points to localhost, as kubelet does. Given an empty configuration, the container runtime would copy the node's
+   * file.
+   */
   private static DnsConfig localhost(List<String> nodeAddresses) {
     return new DnsConfig(nodeAddresses.stream().map(address -> IpSyntax.isV6(address) ? "::1" : "127.0.0.1").toList(),
         List.of("."), List.of());
   }
 
-  /** Without the servers that only the node can reach. If none is left, cluster DNS forwards queries to them. */
+  /** Drops the servers that only the node can reach. If none is left, cluster DNS forwards queries to them. */
   private static DnsConfig reachable(DnsConfig node, String clusterDnsAddress) {
     var servers = node.servers().stream().filter(server -> !isOnlyForNode(server)).toList();
     if (servers.isEmpty()) {
@@ -59,7 +62,7 @@ public final class PodDns {
     return new DnsConfig(servers, node.searches(), node.options());
   }
 
-  /** After a percent sign follows one of the node's interfaces. */
+  /** A percent sign introduces the name of one of the node's interfaces. */
   private static boolean isOnlyForNode(String server) {
     return server.contains("%")
         || IpSyntax.parse(server).filter(ip -> ip.isLoopbackAddress() || ip.isAnyLocalAddress()).isPresent();

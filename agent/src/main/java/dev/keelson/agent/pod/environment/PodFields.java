@@ -12,7 +12,7 @@ public final class PodFields {
 
   private PodFields() {}
 
-  /** The value of a field, as its path names it; a label or annotation that is not there is empty. */
+  /** Returns the value at a field path. A missing label or annotation is an empty string. */
   public static String value(Pod pod, String path, Addresses addresses) throws ConfigFailure {
     var subscript = SUBSCRIPT.matcher(path);
     if (subscript.matches()) {
@@ -35,13 +35,13 @@ public final class PodFields {
     };
   }
 
-  /** {@code key="value"}, one a line, in the order of the keys. */
+  /** Formats one {@code key="value"} per line, sorted by key. */
   private static String lines(Map<String, String> map) {
     return new TreeMap<>(map).entrySet().stream().map(each -> each.getKey() + "=" + quoted(each.getValue()))
         .collect(Collectors.joining("\n"));
   }
 
-  /** As Go's %q writes it: what programs that read these files undo. */
+  /** Quotes like Go's %q, which the programs that read these files expect. */
   private static String quoted(String text) {
     var quoted = new StringBuilder(text.length() + 2).append('"');
     text.codePoints().forEach(point -> append(quoted, point));

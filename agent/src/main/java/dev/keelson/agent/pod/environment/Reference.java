@@ -14,10 +14,10 @@ import java.util.Set;
 /**
  * An object that a pod refers to.
  *
- * @param key with an empty name for all objects of a namespace
+ * @param key an empty name selects all objects of a namespace
  */
 record Reference(ObjectType<?> type, ObjectKey key) {
-  /** What the containers of a pod need to start, apart from its volumes. */
+  /** Returns the objects that a pod's containers need to start, apart from its volumes. */
   static Set<Reference> allOf(Pod pod) {
     var namespace = pod.namespace();
     var spec = pod.spec();

@@ -34,26 +34,25 @@ import java.util.function.Supplier;
 /**
  * Reads the objects that pods refer to. A node may only read them one by one, so they are not watched; each is read
  * when it is needed, because a pod must see everything that was written before it. If the API server does not respond,
- * the last known version is used, so containers can restart without it. Any thread.
+ * the last known version is used, so containers can restart without it. Thread-safe.
  */
 public final class ReferencedObjects {
   /** How long a container waits for a newer version of a known object. Requests that are lost take a minute to fail. */
   private static final Duration WAIT = Duration.ofSeconds(5);
-  /** The same while no request has been answered since the last one timed out; a pod may need many objects. */
+  /** The shorter wait between a timeout and the next response, because a pod may need many objects. */
   private static final Duration WAIT_IN_OUTAGE = Duration.ofMillis(500);
 
-  /** From here on, HTTP's codes say that the server is to blame. */
   private static final int SERVER_ERRORS = 500;
 
-  /** A server may learn a moment later than its node that a pod is there, and refuses until then. */
+  /** A server may see a new pod slightly later than its node does, and responds with 403 until then. */
   private static final List<Duration> PATIENCE =
       List.of(Duration.ofMillis(20), Duration.ofMillis(80), Duration.ofMillis(300));
 
   private final ApiClient client;
   private final KnownObjects known;
-  /** What a {@link #round} has read; empty if every read goes to the API. */
+  /** The objects that this {@link #round} has read; empty if every read goes to the API. */
   private final Optional<Set<Reference>> readInRound;
-  /** Pods share most of their objects, so one at a time looks for what is missing. */
+  /** Serializes {@link #fetchMissing}, because pods share most of their objects. */
   private final ReentrantLock fetching = new ReentrantLock();
   private volatile boolean outage;
 
@@ -67,12 +66,12 @@ public final class ReferencedObjects {
     this.readInRound = readInRound;
   }
 
-  /** A reader for one pass over all pods, which requests each object once, however many pods refer to it. */
+  /** Returns a reader for one pass over all pods, which requests each object once, however many pods refer to it. */
   public ReferencedObjects round() {
     return new ReferencedObjects(client, known, Optional.of(ConcurrentHashMap.newKeySet()));
   }
 
-  /** The content of a ConfigMap, sorted by key; empty if it does not exist. */
+  /** Returns the content of a ConfigMap, sorted by key; empty if it does not exist. */
   public Optional<SortedMap<String, byte[]>> configMap(String namespace, String name) throws InterruptedException {
     return object(ConfigMap.TYPE, new ObjectKey(namespace, name)).map(found -> {
       var contents = new TreeMap<>(found.binaryData());
@@ -81,23 +80,22 @@ public final class ReferencedObjects {
     });
   }
 
-  /** Likewise. */
+  /** Returns the content of a Secret, sorted by key; empty if it does not exist. */
   public Optional<SortedMap<String, byte[]>> secret(String namespace, String name) throws InterruptedException {
     return object(Secret.TYPE, new ObjectKey(namespace, name)).map(found -> new TreeMap<>(found.data()));
   }
 
-  /** All of a namespace. */
   public List<Service> services(String namespace) throws InterruptedException {
     return Service.TYPE.views(read(new Reference(Service.TYPE, new ObjectKey(namespace, ""))));
   }
 
-  /** Empty when there is none. Throws {@link Refusal} and {@link Unreachable}. */
+  /** Returns empty if the object does not exist. Throws {@link Refusal} and {@link Unreachable}. */
   public <T extends ApiObject> Optional<T> object(ObjectType<T> type, ObjectKey key) throws InterruptedException {
     return key.name().isEmpty() ? Optional.empty()
         : read(new Reference(type, key)).stream().findFirst().map(type::view);
   }
 
-  /** Remembers the objects of this pod's variables and images until it is released, however many others are read. */
+  /** Pins the objects that the pod's variables and image pulls need in the cache, until {@link #release}. */
   public void keep(Pod pod) {
     known.keep(pod.uid(), Reference.allOf(pod));
   }
@@ -106,7 +104,7 @@ public final class ReferencedObjects {
     known.release(podUid);
   }
 
-  /** Reads those of a pod's objects that were never read. Returns false if the API is unavailable. */
+  /** Reads the pod's objects that are not cached. Returns false if the API is unavailable. */
   public boolean fetchMissing(Pod pod) throws InterruptedException {
     fetching.lockInterruptibly();
     try {
@@ -130,7 +128,7 @@ public final class ReferencedObjects {
     }
   }
 
-  /** Whether a failure says nothing about the object: a server that has lost its store knows less than we do. */
+  /** Whether a failure is the server's and says nothing about the object, so that the cached version is better. */
   static boolean isOutage(Throwable failure) {
     return failure instanceof Unreachable || (failure instanceof Refusal refusal
         && (refusal.code() >= SERVER_ERRORS || refusal.reason() == Reason.TOO_MANY_REQUESTS));
@@ -149,7 +147,7 @@ public final class ReferencedObjects {
     try {
       return request.get((outage ? WAIT_IN_OUTAGE : WAIT).toMillis(), TimeUnit.MILLISECONDS);
     } catch (TimeoutException silence) {
-      outage = true; // The request goes on: a late answer is remembered, and ends the outage.
+      outage = true; // The request continues: a late response is cached, and ends the outage.
       return last.get();
     } catch (ExecutionException failed) {
       if (isOutage(requireNonNull(failed.getCause()))) {

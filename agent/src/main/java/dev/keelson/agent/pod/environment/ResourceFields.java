@@ -13,10 +13,10 @@ public final class ResourceFields {
   private ResourceFields() {}
 
   /**
-   * A request or limit in units of the reference's divisor, rounded up. Where a container has no limit, its pod's
-   * applies, or else the node's.
+   * Returns a request or limit in units of the reference's divisor, rounded up. Where a container has no limit, its
+   * pod's applies, or else the node's.
    *
-   * @param allocatable what the node has for pods, by resource
+   * @param allocatable the node's allocatable resources, by name
    */
   public static String value(Pod pod, Container container, ResourceFieldSelector reference,
       Map<String, String> allocatable) throws ConfigFailure {

@@ -11,7 +11,7 @@ import java.util.Map;
 final class ServiceLinks {
   private ServiceLinks() {}
 
-  /** Of services that have an address of the cluster. */
+  /** Skips Services without a cluster IP. */
   static Map<String, String> of(List<Service> services) {
     var links = new LinkedHashMap<String, String>();
     for (var service : services) {

@@ -6,7 +6,7 @@ import dev.keelson.orchestrator.types.core.v1.EnvVarSource;
 import java.util.Optional;
 import java.util.SortedMap;
 
-/** Provides the ConfigMaps, Secrets and services for variables and files. */
+/** The two kinds of objects from which variables and files take their data. */
 public enum Source {
   CONFIG_MAP("ConfigMap", "configmap"),
   SECRET("Secret", "secret");
@@ -47,7 +47,7 @@ public enum Source {
     return new Selector(this, name, key, optional.orElse(false));
   }
 
-  /** What one of them holds. Empty when it is not there and need not be. */
+  /** Returns the object's data, or empty if the object is optional and missing. */
   public Optional<SortedMap<String, byte[]>> contents(ReferencedObjects objects, ObjectKey key, boolean optional)
       throws ConfigFailure, InterruptedException {
     var contents = switch (this) {

@@ -2,7 +2,7 @@ package dev.keelson.agent.pod.environment;
 
 /**
  * Limits the text of one environment or one command line. Thirty variables that each repeat the previous one twice
- * would otherwise fill the agent's heap.
+ * would otherwise fill the agent's heap. An instance lives for one call, on one thread.
  */
 final class TextBudget {
   /** Linux starts no program whose arguments and variables have more, whatever its stack limit is. */

@@ -15,7 +15,7 @@ import java.util.TreeMap;
 record Variables(Pod pod, Container container, Addresses addresses, ReferencedObjects objects,
     Map<String, String> allocatable, KeyReferences keys) {
 
-  /** Adds what an item of {@code envFrom} brings. */
+  /** Adds the variables of an item of {@code envFrom}. */
   void importInto(Map<String, String> all, EnvFromSource item, TextBudget budget)
       throws ConfigFailure, InterruptedException {
     var prefix = item.prefix();
@@ -31,9 +31,9 @@ record Variables(Pod pod, Container container, Addresses addresses, ReferencedOb
   }
 
   /**
-   * The value of an item of {@code env}; empty when it comes from something that is not there and need not be.
+   * Returns the value of an item of {@code env}, or empty if its source is optional and missing.
    *
-   * @param known the variables before it
+   * @param known the variables that precede the item
    */
   Optional<String> value(EnvVar item, Map<String, String> known) throws ConfigFailure, InterruptedException {
     var from = item.valueFrom();

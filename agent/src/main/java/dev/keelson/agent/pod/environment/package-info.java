@@ -1,10 +1,10 @@
 /**
- * What a container learns from its environment: variables, host names, DNS settings.
+ * Computes a container's environment variables, host name and DNS settings.
  *
- * <p>Enter at {@link dev.keelson.agent.pod.environment.Environment} for variables. {@link
- * dev.keelson.agent.pod.environment.PodFields} and {@link dev.keelson.agent.pod.environment.ResourceFields} implement
- * the downward API, for volumes too. {@link dev.keelson.agent.pod.environment.ReferencedObjects} reads the objects that
- * pods refer to, and caches them. Everything else is a function of values.
+ * <p>Start at {@link dev.keelson.agent.pod.environment.Environment} for variables.
+ * {@link dev.keelson.agent.pod.environment.PodFields} and {@link dev.keelson.agent.pod.environment.ResourceFields}
+ * implement the downward API, for volumes too. {@link dev.keelson.agent.pod.environment.ReferencedObjects} reads the
+ * objects that pods refer to, and caches them; it is thread-safe. All code runs on the caller's thread.
  *
  * <p>Must not know: container runtimes, files of the node.
  */

@@ -11,12 +11,12 @@ public final class HookFailure extends Exception {
     this.hook = hook;
   }
 
-  /** Of the event about it: {@code FailedPreStopHook}. */
+  /** Returns the reason for the event, such as {@code FailedPreStopHook}. */
   public String reason() {
     return "Failed" + hook + "Hook";
   }
 
-  /** What an event says. It does not repeat the message, for a server may have put a secret into it. */
+  /** Returns the event's text. It omits the message, which may contain a secret from an HTTP response. */
   public String summary() {
     return hook + "Hook failed";
   }

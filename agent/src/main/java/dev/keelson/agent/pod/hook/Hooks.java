@@ -79,7 +79,7 @@ public final class Hooks {
         sleep(Duration.ofSeconds(hook.sleep().seconds()), time);
       }
     } catch (IOException failure) {
-      // A socket that is interrupted fails in a way of its own.
+      // An interrupt shows up as an IOException of the socket.
       if (Thread.interrupted()) {
         throw new InterruptedException(failure.getMessage());
       }
@@ -107,7 +107,7 @@ public final class Hooks {
     Thread.sleep(max.isZero() || asked.compareTo(max) < 0 ? asked : max);
   }
 
-  /** {@code Exec lifecycle hook ([false]) for Container "c" in Pod "p_ns(uid)" failed - error: ...} */
+  /** Formats {@code Exec lifecycle hook ([false]) for Container "c" in Pod "p_ns(uid)" failed - error: ...} */
   private static String words(LifecycleHandler hook, Pod pod, Container container, Exception failure) {
     return "%s for Container \"%s\" in Pod \"%s_%s(%s)\" failed - error: %s".formatted(name(hook),
         container.name(), pod.name(), pod.namespace(), pod.uid(), failure.getMessage());

@@ -39,7 +39,7 @@ final class Coverage {
         .toList();
   }
 
-  /** Times may differ in a null that the API leaves out. */
+  /** Ignores the timestamps, because the API omits a null one. */
   private static boolean hasCondition(PodStatus known, PodCondition condition) {
     return known.conditions().stream().anyMatch(each -> each.type().equals(condition.type())
         && each.status().equals(condition.status())

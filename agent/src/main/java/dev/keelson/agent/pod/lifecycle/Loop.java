@@ -50,11 +50,7 @@ public final class Loop implements AutoCloseable {
     });
   }
 
-  /**
-   * Once.
-   *
-   * @param afterwards runs each time that all work there is has been done
-   */
+  /** Starts the loop. {@code afterwards} runs after each batch of tasks and timers. */
   public void begin(Runnable afterwards) {
     this.afterwards = afterwards;
     worker.start();
@@ -65,7 +61,10 @@ public final class Loop implements AutoCloseable {
     worker.post(() -> runOrStop(() -> runTask(work)));
   }
 
-  /** Holds a permit while the task waits, so that one sender's backlog cannot delay all others. Not from the loop. */
+  /**
+   * Holds a permit while the task waits, so that one sender's backlog cannot delay all others. The loop itself must not
+   * call this.
+   */
   public void post(Semaphore share, Runnable work) {
     try {
       share.acquire();
@@ -78,7 +77,7 @@ public final class Loop implements AutoCloseable {
     }
   }
 
-  /** Returns when the loop has finished any task: one with a long backlog is busy, and not hung. */
+  /** Returns when the loop has finished any task, so that a loop with a long backlog does not look hung. */
   public void awaitProgress() throws InterruptedException {
     var next = progress;
     worker.wake(); // The loop may be idle.
@@ -126,7 +125,7 @@ public final class Loop implements AutoCloseable {
     return wait.compareTo(IDLE) > 0 ? IDLE : wait;
   }
 
-  /** Returns when the work that is being done is done; what waits is not begun. */
+  /** Waits for the running task, and drops the queued ones. */
   @Override
   public void close() {
     worker.cancel();

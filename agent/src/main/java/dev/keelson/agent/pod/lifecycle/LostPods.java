@@ -15,13 +15,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The pods that the API still has as Ready after a reboot that was too quick for the servers to notice. Services would
- * use their old addresses until the agent has looked at each pod, seconds after the pod network responds again.
+ * Marks pods as not ready after a reboot that was too quick for the servers to notice. Otherwise Services would use the
+ * old addresses until the agent has looked at each pod, seconds after the pod network responds again.
  */
 public record LostPods(ApiClient client, String node, InstantSource clock) {
   private static final Logger LOG = LoggerFactory.getLogger(LostPods.class);
 
-  /** Gives no reason, as the node controller: see {@link Report#isOverruled}. A failure does not stop the start. */
+  /** Sets no reason, like the node controller; see {@link Report#isOverruled}. A failure is only logged. */
   public void markUnready(Predicate<Pod> isLost) {
     try {
       client.list(Pod.TYPE, Selection.ofFields("spec.nodeName=" + node)).stream()

@@ -30,9 +30,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Drives the life cycle of every pod: passes events of the API and the runtime to {@link
- * dev.keelson.agent.pod.PodMachine}, passes the resulting actions to the runtime, and reports the new status. Owned by
- * the loop.
+ * Drives the life cycle of every pod: passes events of the API and the runtime to
+ * {@link dev.keelson.agent.pod.PodMachine}, passes the resulting actions to the runtime, and reports the new status.
+ * Only the worker of {@link Loop} calls it.
  */
 public final class PodLifecycle<S extends TrackedPod> {
   private static final Logger LOG = LoggerFactory.getLogger(PodLifecycle.class);
@@ -111,7 +111,7 @@ public final class PodLifecycle<S extends TrackedPod> {
         && Coverage.agreeOnContainers(tracked.pod.status(), tracked.reported);
   }
 
-  /** Called on the loop. If the API has removed the pod since, the signal is ignored. */
+  /** Applies a signal, unless the pod has been deleted from the API meanwhile. */
   public void handle(S tracked, Signal signal) {
     if (exists(tracked)) {
       guarded(tracked.pod, () -> take(tracked, PodMachine.on(tracked.run, signal, timers.now())));

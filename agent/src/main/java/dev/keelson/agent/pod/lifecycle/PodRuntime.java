@@ -12,20 +12,21 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Executes the actions for pods, and answers with signals. Called by the loop; must not block.
+ * Executes the actions for pods, and reports the results as signals. The worker of {@link Loop} calls it, so it must
+ * not block.
  *
- * @param <S> what it remembers of a pod
+ * @param <S> the runtime's state of a pod
  */
 public interface PodRuntime<S extends TrackedPod> {
-  /** Its own record of a pod; empty when the pod is not on a node of this runtime. */
+  /** Creates the runtime's state for a pod; empty if the pod is not on a node of this runtime. */
   Optional<S> track(Pod pod, PodRun run);
 
-  /** Something of the pod may run since before this process did. Comes before the pod's first action. */
+  /** Takes over the containers that an earlier agent may have started. Called before the pod's first action. */
   void adopt(S tracked);
 
   void act(S tracked, Action action);
 
-  /** The API has another version of the pod now. */
+  /** Called when the pod's object has changed. */
   void changed(S tracked);
 
   /**
@@ -38,21 +39,21 @@ public interface PodRuntime<S extends TrackedPod> {
   /** Actuates a size, and passes the result to {@code done} later, on the loop. */
   void resize(S tracked, ResizePlan plan, Consumer<ResizeResult> done);
 
-  /** The API has the pod no more. */
+  /** Called when the pod has been deleted from the API. */
   void gone(S tracked);
 
-  /** Work for this pod has failed unexpectedly. That has been logged, and all other pods go on. */
+  /** Called after an unexpected exception for this pod, which has been logged. Other pods are not affected. */
   default void failed(Pod pod, RuntimeException cause) {}
 
-  /** Of the node that the pod is on. */
+  /** Returns the addresses of the pod's node. */
   List<String> hostAddresses(S tracked);
 
   /** Adds the health of the containers' devices to a new status. */
   default void addDeviceHealth(S tracked, PodStatus status, PodStatus reported) {}
 
-  /** Adds to a new status why the pod gets no sandbox. */
+  /** Adds the reason why the pod has no sandbox to a new status. */
   default void addWaitingReason(S tracked, PodStatus status) {}
 
-  /** The pod has left the phase Pending, and has not failed. */
+  /** Called when the pod leaves the phase Pending without having failed. */
   default void started(S pod) {}
 }

@@ -40,7 +40,7 @@ public final class Reports implements AutoCloseable {
   private static final Duration CATCH_UP_MAX = Duration.ofSeconds(30);
   private static final Duration FLUSH_MAX = Duration.ofSeconds(5);
 
-  /** What API servers say of a write that others were quicker than, several times in a row. */
+  /** Part of the API server's error for a write that lost against concurrent updates several times. */
   private static final String MODIFIED = "the object has been modified";
   /** Part of the API server's error for a pod that is bound to another node. */
   private static final String ELSEWHERE = "with spec.nodeName set to itself";
@@ -108,7 +108,7 @@ public final class Reports implements AutoCloseable {
     }
   }
 
-  /** The reports that an earlier agent could not write. */
+  /** Returns the reports that an earlier agent could not write. */
   public Map<ObjectKey, Report> inherited() {
     return unsent.map(UnsentReports::found).orElse(Map.of());
   }
@@ -197,7 +197,7 @@ public final class Reports implements AutoCloseable {
     keys.addAfterFailure(key);
   }
 
-  /** A pod that is gone, or whose name is another's now, needs no report. A proxy's 404 says nothing of pods. */
+  /** Whether the pod is gone, or its name has been reused. A 404 from a proxy says nothing about the pod. */
   private static boolean isNeedless(Refusal refused) {
     return (refused.reason() == Reason.NOT_FOUND && !refused.isOfUnknownResource())
         || (refused.reason() == Reason.CONFLICT && !refused.text().contains(MODIFIED))
@@ -205,8 +205,8 @@ public final class Reports implements AutoCloseable {
   }
 
   /**
-   * The patch has the pod's uid, and API servers call it invalid when the name is another pod's. If that pod is not on
-   * this node, they forbid the patch first.
+   * Whether the name belongs to another pod. The patch has the uid, so the API server rejects it as invalid, or as
+   * forbidden if that pod is on another node.
    */
   private static boolean isOfAnother(Refusal refused) {
     return (refused.reason() == Reason.FORBIDDEN && refused.text().contains(ELSEWHERE))

@@ -18,7 +18,10 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.BiConsumer;
 
-/** Takes pods from their desired size to the allocated one, and on to the actuated one. Owned by the loop. */
+/**
+ * Moves pods from their desired size to the allocated one, and on to the actuated one. Only the worker of {@link Loop}
+ * calls it.
+ */
 final class Resizes<S extends TrackedPod> {
   /** Deferred resizes are tried when a pod ends or is resized. This period covers a node that has grown. */
   private static final Duration DEFERRED_RETRY = Duration.ofSeconds(30);
@@ -29,10 +32,10 @@ final class Resizes<S extends TrackedPod> {
   private final PodRuntime<S> runtime;
   private final BiConsumer<S, Signal> signals;
 
-  /** The pods whose desired size is to be admitted, those first that have waited longest. */
+  /** The pods whose desired size is to be admitted, the longest waiting first. */
   private final Set<S> waiting = new LinkedHashSet<>();
 
-  /** Until all pods of the node are known, it seems to have more room than it has. */
+  /** Whether all pods of the node are known. Until then, the node seems to have more room than it has. */
   private boolean complete;
 
   /** Whether something has happened since the last round of admission that may change its result. */
@@ -64,13 +67,13 @@ final class Resizes<S extends TrackedPod> {
     return tracked.resize.allocated().applyTo(pod);
   }
 
-  /** The pod has ended, or is gone. */
+  /** Forgets the pod's pending resize, and retries the others, because resources may have become free. */
   void release(S tracked) {
     waiting.remove(tracked);
     due = true;
   }
 
-  /** The pods to {@link #admit} now, in kubelet's order. One that does not fit holds up no other. */
+  /** Returns the pods to {@link #admit} now, in kubelet's order. A pod that does not fit blocks no other. */
   List<S> queue() {
     if (!complete || !due) {
       return List.of();

@@ -13,7 +13,7 @@ import dev.keelson.orchestrator.types.core.v1.PodStatus;
 final class StatusPatch {
   private StatusPatch() {}
 
-  /** A copy of the status that also removes those conditions of a resize which it does not have. */
+  /** Returns a copy of the status with directives that delete the resize conditions that it lacks. */
   static PodStatus removingResizeConditions(PodStatus status) {
     var patch = status.copy();
     var present = Coverage.resizeConditions(status);
@@ -24,7 +24,7 @@ final class StatusPatch {
 
   static Pod of(Report report) {
     var body = Pod.empty();
-    // For another pod of the same name, the patch is invalid.
+    // The uid makes the patch invalid for another pod of the same name.
     body.editMetadata().setUid(report.uid());
     var status = report.status().shallowCopy();
     // Merged item by item, these would keep the address of a sandbox that is gone. The setters copy the shared lists.

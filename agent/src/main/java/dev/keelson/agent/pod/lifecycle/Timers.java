@@ -10,8 +10,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tasks by time; those of the same time in the order in which they were added. Owned by the loop. It contains a few
- * entries for each pod.
+ * A queue of timed tasks, a few per pod. Tasks with the same time run in the order in which they were added. Only the
+ * worker of {@link Loop} calls it.
  */
 public final class Timers {
   private static final Logger LOG = LoggerFactory.getLogger(Timers.class);
@@ -27,7 +27,7 @@ public final class Timers {
     this.now = now;
   }
 
-  /** The time up to which everything has happened. */
+  /** Returns the time up to which all timers have run. */
   public Instant now() {
     return now;
   }
@@ -44,7 +44,7 @@ public final class Timers {
     return Optional.ofNullable(entries.peek()).map(Entry::at);
   }
 
-  /** Lets everything happen that is due by then, and what follows from it at once. */
+  /** Runs all tasks that are due by {@code time}, including those that are added meanwhile. */
   public void advance(Instant time) {
     if (time.isBefore(now)) {
       setBack(time);
@@ -61,7 +61,7 @@ public final class Timers {
     now = time.isAfter(now) ? time : now;
   }
 
-  /** A clock that was set back takes along what waits: else it would wait for so much longer. */
+  /** Moves the timers back with the clock, so that their remaining delays do not grow. */
   private void setBack(Instant time) {
     var back = Duration.between(time, now);
     var waiting = List.copyOf(entries);

@@ -6,11 +6,10 @@ import dev.keelson.orchestrator.types.core.v1.Pod;
 import dev.keelson.orchestrator.types.core.v1.PodStatus;
 import java.time.Instant;
 
-/** A pod that is managed here. A runtime extends it with its own data. Owned by the loop. */
+/** The state of a pod in {@link PodLifecycle}, which a runtime extends. The worker of {@link Loop} owns it. */
 public abstract class TrackedPod {
   final PodResize resize;
 
-  /** As the API has it, but with the allocated size. */
   Pod pod;
   PodRun run;
 
@@ -20,7 +19,7 @@ public abstract class TrackedPod {
   /** Whether the API may have a condition of a resize, which each report must then remove or renew. */
   boolean wasResized;
 
-  /** Whether the status has been changed by others since. */
+  /** Whether the status in the API has been overwritten since the last report. */
   boolean overruled;
 
   /** Whether the deletion of the pod's object has been requested. */
@@ -36,12 +35,12 @@ public abstract class TrackedPod {
     this.reported = pod.status();
   }
 
-  /** As the API has it, but with the size that the node has allocated; never changed in place. */
+  /** Returns the pod's object, but with the size that the node has allocated. It is never changed in place. */
   public final Pod pod() {
     return pod;
   }
 
-  /** The pod with its current status, whether or not it has been written to the API. */
+  /** Returns the pod with its current status, whether or not it has been written to the API. */
   public final Pod current() {
     return pod.copy().setStatus(reported);
   }

@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Stores reports about terminated pods on disk until they are written to the API. By then the container runtime has
- * deleted the containers, so a restarted agent could not find out how they ended. Any thread.
+ * deleted the containers, so a restarted agent could not find out how they ended. Thread-safe.
  */
 final class UnsentReports {
   private static final Logger LOG = LoggerFactory.getLogger(UnsentReports.class);
@@ -29,14 +29,14 @@ final class UnsentReports {
   private final Map<ObjectKey, Report> found = new LinkedHashMap<>();
   private final ReentrantLock lock = new ReentrantLock();
 
-  /** By the pods' uids. */
+  /** The reports on disk, by pod uid. */
   private final Map<String, Report> kept = new HashMap<>();
 
   private UnsentReports(Path directory) {
     this.directory = directory;
   }
 
-  /** Finds those of an earlier agent. */
+  /** Loads the reports that an earlier agent has left. */
   static UnsentReports open(Path directory) throws IOException {
     Files.createDirectories(
         directory, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
@@ -65,7 +65,7 @@ final class UnsentReports {
     Files.delete(file); // the machine crashed during the write
   }
 
-  /** What an earlier agent has left. */
+  /** Returns the reports that {@link #open} has loaded. */
   Map<ObjectKey, Report> found() {
     return Map.copyOf(found);
   }
@@ -101,7 +101,7 @@ final class UnsentReports {
     return directory.resolve(report.uid() + ".json");
   }
 
-  /** The API server has the status, or the pod no longer exists. A newer report is kept. */
+  /** Deletes a report that was written or whose pod is gone, unless a newer one has replaced it. */
   void delivered(Report report) {
     lock.lock();
     try {

@@ -7,12 +7,12 @@ import java.util.List;
 /** Runs commands in containers. */
 public interface Commands {
   /**
-   * Waits for the command's end.
+   * Runs a command, and waits until it exits.
    *
-   * @param timeout after it the command is killed, and the call fails; zero for as long as it takes
+   * @param timeout the time after which the command is killed and the call fails; zero for no limit
    */
   Result run(String containerId, List<String> command, Duration timeout) throws IOException, InterruptedException;
 
-  /** What came of it, with all that it wrote. */
+  /** The exit code and the combined output of a command. */
   record Result(int exitCode, String output) {}
 }

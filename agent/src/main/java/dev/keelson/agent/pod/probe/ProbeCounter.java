@@ -5,9 +5,9 @@ import java.util.Optional;
 /**
  * Counts consecutive results of a probe, and compares them with its thresholds.
  *
- * @param last the last answer
- * @param run how often it came in a row; 0 before the first one
- * @param reported what the container was last said to be; empty before that
+ * @param last whether the last result was a success
+ * @param run how many consecutive results were the same; 0 before the first one
+ * @param reported the last result that reached its threshold
  */
 record ProbeCounter(boolean last, int run, Optional<Boolean> reported) {
   static final ProbeCounter EMPTY = new ProbeCounter(false, 0, Optional.empty());

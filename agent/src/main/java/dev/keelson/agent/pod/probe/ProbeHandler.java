@@ -3,6 +3,6 @@ package dev.keelson.agent.pod.probe;
 /** How a probe is executed. */
 @FunctionalInterface
 interface ProbeHandler {
-  /** Waits for the answer, no longer than the probe allows. */
+  /** Runs the probe, and blocks at most for its timeout. */
   ProbeResult ask() throws InterruptedException;
 }

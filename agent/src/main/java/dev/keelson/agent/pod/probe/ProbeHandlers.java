@@ -23,9 +23,9 @@ import java.time.InstantSource;
 import java.util.List;
 
 /**
- * Reads the probes of a container's specification.
+ * Creates the handlers for the probes of one container.
  *
- * @param container as the pod has it, for its variables and the names of its ports
+ * @param container the container's spec, for its variables and the names of its ports
  */
 record ProbeHandlers(Commands commands, InstantSource clock, Container container, String containerId,
     String podAddress) {
@@ -36,7 +36,7 @@ record ProbeHandlers(Commands commands, InstantSource clock, Container container
   private static final int REDIRECT_FROM = 300;
   private static final int FAILURE_FROM = 400;
 
-  /** Of a probe that has exactly one way to ask, as the API makes sure. */
+  /** The API's validation ensures that a probe has exactly one action. */
   ProbeHandler of(Probe probe, Duration timeout) {
     if (probe.hasExec()) {
       return () -> exec(probe.exec(), timeout);
@@ -112,7 +112,7 @@ record ProbeHandlers(Commands commands, InstantSource clock, Container container
     };
   }
 
-  /** One that needs a port of the container. */
+  /** A handler that needs a port of the container. */
   @FunctionalInterface
   private interface PortQuestion {
     ProbeResult ask() throws BadPort;

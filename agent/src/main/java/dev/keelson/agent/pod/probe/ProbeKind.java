@@ -2,7 +2,7 @@ package dev.keelson.agent.pod.probe;
 
 /** The kinds of probes: startup, liveness, readiness. */
 enum ProbeKind {
-  /** Whether the container has come up; until then the others are not asked. */
+  /** The other probes wait until this one has passed. */
   STARTUP("startup", "Startup"),
   LIVENESS("liveness", "Liveness"),
   READINESS("readiness", "Readiness");
@@ -15,12 +15,12 @@ enum ProbeKind {
     this.title = title;
   }
 
-  /** In events about what was done. */
+  /** Returns the name for the middle of a sentence. */
   String text() {
     return text;
   }
 
-  /** Where an event begins with it. */
+  /** Returns the capitalized name. */
   String title() {
     return title;
   }

@@ -8,10 +8,10 @@ import java.util.function.Consumer;
 interface ProbeLoop extends AutoCloseable {
   Instant now();
 
-  /** Does something on the owner's thread, as soon as it is free. */
+  /** Runs a task on the owner's thread, as soon as it is free. */
   void post(Runnable task);
 
-  /** Does something on the owner's thread, later. */
+  /** Runs a task on the owner's thread after a delay. */
   Pending after(Duration delay, Runnable task);
 
   /** Executes a probe on another thread, and passes the result to {@code onResult} on the owner's thread. */
@@ -20,7 +20,7 @@ interface ProbeLoop extends AutoCloseable {
   @Override
   void close();
 
-  /** What is still to come. */
+  /** A scheduled task or a running probe. */
   @FunctionalInterface
   interface Pending {
     /** Cancels the probe and interrupts a thread that waits for its result. */

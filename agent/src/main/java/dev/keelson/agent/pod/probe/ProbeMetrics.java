@@ -9,7 +9,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The results and durations of probes. A pod's series outlast restarts of its containers. Any thread. */
+/** The results and durations of probes. A pod's series outlast restarts of its containers. Thread-safe. */
 final class ProbeMetrics {
   private final Counts results = new Counts("prober_probe_total", "Probes of a container, by result.",
       "namespace", "pod", "pod_uid", "container", "probe_type", "result");

@@ -3,24 +3,23 @@ package dev.keelson.agent.pod.probe;
 /**
  * The result of one probe.
  *
- * @param text what is to be said of it; empty when all is well
+ * @param text the message for an event; empty after a success
  */
 record ProbeResult(Verdict verdict, String text) {
   static final ProbeResult SUCCESS = new ProbeResult(Verdict.SUCCESS, "");
-  /** Of a pod that is paused; neither counted nor reported. */
+  /** The result for a paused pod, which is neither counted nor reported. */
   static final ProbeResult SUSPENDED = new ProbeResult(Verdict.UNKNOWN, "suspended");
 
   static ProbeResult failed(String text) {
     return new ProbeResult(Verdict.FAILURE, text);
   }
 
-  /** What an answer amounts to. */
   enum Verdict {
     SUCCESS,
     /** Successful, with a warning. */
     WARNING,
     FAILURE,
-    /** It could not be asked: this says nothing of the container. */
+    /** The probe could not be run, which says nothing about the container. */
     UNKNOWN
   }
 }

@@ -7,10 +7,10 @@ import java.util.Optional;
 /**
  * The timing and thresholds of a probe.
  *
- * @param delay from the container's start to the first time
- * @param successes so many good answers after a bad one make it well
- * @param failures so many bad ones after a good one make it ill
- * @param grace how long it has to end once it was given up; empty for as long as its pod says
+ * @param delay the time from the container's start to the first probe
+ * @param successes the success threshold
+ * @param failures the failure threshold
+ * @param grace the termination grace period after a failure; empty for that of the pod
  */
 record ProbeSettings(
     ProbeKind kind, Duration delay, Duration period, Duration timeout, int successes, int failures,
@@ -18,7 +18,7 @@ record ProbeSettings(
   private static final int PERIOD_USUAL = 10;
   private static final int FAILURES_USUAL = 3;
 
-  /** Of a container's {@code livenessProbe} ...; what is not set is as in Kubernetes. */
+  /** Reads a probe's spec, with the defaults of Kubernetes for unset fields. */
   static ProbeSettings of(ProbeKind kind, Probe spec) {
     var grace = spec.terminationGracePeriodSeconds();
     return new ProbeSettings(kind, seconds(spec.initialDelaySeconds(), 0), seconds(spec.periodSeconds(), PERIOD_USUAL),
@@ -32,7 +32,7 @@ record ProbeSettings(
     return Duration.ofSeconds(number(value, usual));
   }
 
-  /** The API takes a zero for nothing said, except for the delay, whose usual value it is. */
+  /** The API treats zero as unset. */
   private static int number(int value, int usual) {
     return value > 0 ? value : usual;
   }

@@ -12,7 +12,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /**
- * One container and its probes. Owned by the thread of {@link ProbeLoop}.
+ * Schedules the probes of one container. Only the owner thread of {@link ProbeLoop} calls it.
  *
  * <p>The startup probe runs alone; the others start when it has succeeded. After a startup or liveness probe has
  * failed, the container is stopped, and only its readiness is probed until it has ended.
@@ -29,11 +29,7 @@ final class ProbedContainer {
   private final Map<ProbeKind, Pending> pending = new EnumMap<>(ProbeKind.class);
   private boolean over;
 
-  /**
-   * Asks nothing yet.
-   *
-   * @param since when the container began to run
-   */
+  /** {@code since} is the container's start time. */
   ProbedContainer(ProbeLoop probeLoop, String name, List<Asking> probes, Instant since, Consumer<Signal> signals,
       BiConsumer<String, String> warn) {
     this.probeLoop = probeLoop;
@@ -44,14 +40,13 @@ final class ProbedContainer {
     this.warn = warn;
   }
 
-  /** A probe, and how it is asking. */
   record Asking(ProbeSettings probe, ProbeHandler handler) {}
 
   /**
-   * Begins to ask.
+   * Schedules the first probes.
    *
-   * @param started whether the startup probe need not be asked any more
-   * @param lateness by which part of its period each first question is put off, from 0 to 1
+   * @param started whether the startup probe has already passed
+   * @param lateness the fraction of its period, from 0 to 1, by which each first probe is delayed
    */
   void begin(boolean started, double lateness) {
     if (started) {
@@ -64,7 +59,7 @@ final class ProbedContainer {
     }
   }
 
-  /** It is being stopped, so liveness no longer matters. It may become not ready before it ends. */
+  /** Cancels all probes except readiness, because the container is being stopped. */
   void ending() {
     for (var kind : List.of(ProbeKind.STARTUP, ProbeKind.LIVENESS)) {
       probes.remove(kind);
@@ -114,7 +109,7 @@ final class ProbedContainer {
     }
   }
 
-  /** Not before now, and after one period at the latest: a clock that was set back must not silence a probe. */
+  /** Returns the next run, at most one period from now, so that a clock that was set back does not stall a probe. */
   private Instant next(Instant due, Duration period) {
     var now = probeLoop.now();
     var next = due.plus(period);
@@ -132,7 +127,7 @@ final class ProbedContainer {
     }
   }
 
-  /** Says what has come of a probe, and whether there is more to ask. */
+  /** Signals that a threshold was reached, and returns whether the probe continues. */
   private boolean goesOn(ProbeSettings probe, ProbeResult answer, boolean well) {
     if (probe.kind() == ProbeKind.READINESS) {
       signals.accept(new Signal.Probed(name, well));

@@ -21,7 +21,7 @@ import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
-/** Probes the containers of a node. */
+/** Probes the containers of a node. Thread-safe: the worker "probes" owns the state of each container. */
 public final class Prober implements AutoCloseable {
   private final Commands commands;
   private final InstantSource clock;
@@ -32,7 +32,7 @@ public final class Prober implements AutoCloseable {
   private final Set<String> suspended = ConcurrentHashMap.newKeySet();
   private final AtomicLong resumptions = new AtomicLong();
 
-  /** Owned by the drive's thread. */
+  /** Only the worker "probes" uses this map. */
   private final Map<String, ProbedContainer> containers = new HashMap<>();
 
   Prober(Commands commands, InstantSource clock, RandomGenerator random, ProbeLoop probeLoop) {
@@ -44,7 +44,6 @@ public final class Prober implements AutoCloseable {
     this.startedAt = clock.instant();
   }
 
-  /** One for a node; it ends when it is closed. */
   public static Prober start(Commands commands, InstantSource clock, RandomGenerator random) {
     return new Prober(commands, clock, random, new ThreadProbeLoop(clock));
   }
@@ -52,7 +51,7 @@ public final class Prober implements AutoCloseable {
   /**
    * Probes a container until it is stopped. Containers without probes cost nothing.
    *
-   * @param pod with its status: a startup probe that has succeeded is not repeated
+   * @param pod the pod with its status, so that a startup probe that has succeeded is not repeated
    * @param since when the container started; probes of containers that ran before this agent are spread over time
    * @param signals is called on the prober's thread, so it must not block
    * @param warn gets the reason and message of an event, also on the prober's thread

@@ -48,7 +48,7 @@ final class ThreadProbeLoop implements ProbeLoop {
     return asker::interrupt;
   }
 
-  /** A question that is broken must not end the probe: it is asked again, and an event says why. */
+  /** An exception must not end the probing: an event reports it, and the probe runs again. */
   private static ProbeResult answer(ProbeHandler handler) throws InterruptedException {
     try {
       return handler.ask();

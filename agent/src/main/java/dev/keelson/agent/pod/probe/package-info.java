@@ -1,9 +1,9 @@
 /**
  * Startup, liveness and readiness probes of containers.
  *
- * <p>Enter at {@link dev.keelson.agent.pod.probe.Prober}: one for the node. It owns the state of all probes, a worker
- * that keeps the time, and a virtual thread for each running probe. It reports the results as {@link
- * dev.keelson.agent.pod.Signal}s.
+ * <p>Start at {@link dev.keelson.agent.pod.probe.Prober}, of which a node has one. The worker "probes" owns the state
+ * and timers of all probes, and each running probe has a virtual thread. Results are reported as
+ * {@link dev.keelson.agent.pod.Signal}s.
  *
  * <p>Must not know: the container runtime, what happens to a container whose probe fails.
  */

@@ -14,7 +14,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** The desired, allocated and actuated sizes of one pod, and the progress from one to the next. Owned by the loop. */
+/**
+ * The desired, allocated and actuated sizes of one pod, and the progress from one to the next. The worker "pod
+ * lifecycle" owns it.
+ */
 public final class PodResize {
   /** The type of the condition while the desired size is not allocated. */
   public static final String PENDING = "PodResizePending";
@@ -25,15 +28,15 @@ public final class PodResize {
   /**
    * The desired size was not admitted.
    *
-   * @param generation of the pod at the last attempt
+   * @param generation the pod's generation at the last attempt
    */
   public record Pending(PendingResize why, long generation) {}
 
   /**
    * The allocated size is being actuated.
    *
-   * @param generation of the pod when it was allocated
-   * @param error of the last attempt
+   * @param generation the pod's generation when the size was allocated
+   * @param error the error of the last attempt
    * @param failures how many attempts have failed
    */
   public record Progress(long generation, Optional<String> error, int failures) {}
@@ -41,7 +44,7 @@ public final class PodResize {
   private PodSize desired;
   private PodSize allocated;
 
-  /** Of the pod's cgroup. */
+  /** The size of the pod's cgroup. */
   private PodSize actuated;
 
   /** The size that each container was given last. */
@@ -59,7 +62,7 @@ public final class PodResize {
   /** When a failed plan is tried again. */
   private Instant retryAt = Instant.MIN;
 
-  /** Of a pod with its allocated size, and with the status that an earlier agent may have written. */
+  /** Takes a pod with its allocated size, and restores the progress from a status that an earlier agent wrote. */
   public PodResize(Pod pod) {
     allocated = PodSize.of(pod);
     desired = allocated;
@@ -108,7 +111,7 @@ public final class PodResize {
     return desired.equals(allocated);
   }
 
-  /** Returns whether it is another size than was desired before. */
+  /** Sets the desired size, and returns whether it has changed. */
   public boolean desire(PodSize size) {
     boolean changed = !size.equals(desired);
     if (changed) {
@@ -120,7 +123,7 @@ public final class PodResize {
     return changed;
   }
 
-  /** The node has not admitted the desired size. Returns whether that is news, which a changed message is not. */
+  /** Records that the desired size was not admitted. Returns whether the generation or the reason is new. */
   public boolean refuse(PendingResize why, long generation) {
     boolean known = pending.filter(last -> last.generation() == generation && last.why().reason().equals(why.reason()))
         .isPresent();
@@ -128,20 +131,20 @@ public final class PodResize {
     return !known;
   }
 
-  /** The node has admitted the desired size. */
+  /** Records that the node has admitted the desired size. */
   public void allocate(long generation) {
     allocated = desired;
     pending = Optional.empty();
     begin(generation);
   }
 
-  /** The container is being created, with the allocated size. */
+  /** Records that the container is being created, with the allocated size. */
   public void created(String container) {
     containers.put(container, allocated);
     uncertain.remove(container);
   }
 
-  /** The cgroup of a container that an earlier agent ran does not have the size that its status shows. */
+  /** Records that the cgroup of an adopted container does not have the size that its status shows. */
   public void drifted(String container, long generation) {
     uncertain.add(container);
     if (progress.isEmpty()) {
@@ -149,7 +152,7 @@ public final class PodResize {
     }
   }
 
-  /** The containers whose {@code resizePolicy} asks for a restart to get the allocated size. */
+  /** Returns the containers whose {@code resizePolicy} requires a restart to get the allocated size. */
   public List<String> toRestart(PodRun run) {
     return run.containers().stream().filter(each -> each.state() instanceof Running && needsRestart(each))
         .map(ContainerRun::name).toList();
@@ -189,7 +192,7 @@ public final class PodResize {
   }
 
   /**
-   * Takes the result of a plan. The resize has completed if it is no longer in {@link #progress}.
+   * Records the result of a plan. The resize has completed if it is no longer in {@link #progress}.
    *
    * @param retry when to try again after an error
    */

@@ -12,7 +12,7 @@ import java.util.Map;
  * The {@code resources} of a pod and of its containers. The JSON is never changed.
  *
  * @param pod the pod-level resources; an empty object if there are none
- * @param containers by name; those without resources have an empty object
+ * @param containers the resources by container name; containers without resources have an empty object
  */
 public record PodSize(ResourceRequirements pod, Map<String, ResourceRequirements> containers) {
   /** The resources that can be resized. */
@@ -41,7 +41,7 @@ public record PodSize(ResourceRequirements pod, Map<String, ResourceRequirements
     return containers.getOrDefault(name, NONE);
   }
 
-  /** The pod with this size; the same object if it has it already. */
+  /** Returns the pod with this size; the same object if it has it already. */
   public Pod applyTo(Pod object) {
     if (equals(of(object))) {
       return object;
@@ -56,7 +56,7 @@ public record PodSize(ResourceRequirements pod, Map<String, ResourceRequirements
     return resources.isEmpty() ? ResourceRequirements.ABSENT : resources;
   }
 
-  /** The resources whose request or limit differs for a container. Without its own limit, it has the pod's. */
+  /** Returns the resources whose request or limit differs for a container. Without its own limit, it has the pod's. */
   List<String> changes(PodSize other, String container) {
     return RESIZABLE.stream().filter(resource -> differ(requests(container), other.requests(container), resource)
         || differ(limits(container), other.limits(container), resource)).toList();

@@ -14,7 +14,7 @@ import java.util.Map;
 public final class SizeMemory {
   private SizeMemory() {}
 
-  /** The pod with the size that an earlier agent allocated; the same object if that is the desired one. */
+  /** Returns the pod with the size that an earlier agent allocated; the same object if that is the desired one. */
   public static Pod allocated(Pod pod) {
     if (!pod.status().hasStartTime() || isAllocated(pod)) {
       return pod;

@@ -2,8 +2,8 @@
  * The in-place resize of a pod. A size is <em>desired</em> in the spec, <em>allocated</em> when the node has admitted
  * it, and <em>actuated</em> when the cgroups have it.
  *
- * <p>Enter at {@link dev.keelson.agent.pod.resize.PodResize}, which has the state of one pod and is owned by the loop
- * of the pod lifecycle. All else is values.
+ * <p>Start at {@link dev.keelson.agent.pod.resize.PodResize}, which has the state of one pod and is owned by the worker
+ * "pod lifecycle". The other classes are immutable.
  *
  * <p>Must not know: clocks, threads, the API's client, cgroups, which runtime there is.
  */

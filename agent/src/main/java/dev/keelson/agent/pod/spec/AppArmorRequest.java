@@ -8,7 +8,7 @@ import java.util.Optional;
 /**
  * The AppArmor profile that a pod requests for one of its containers.
  *
- * @param name of a profile on the node; for {@link Type#INVALID}, the value of the annotation
+ * @param name the name of a profile on the node; for {@link Type#INVALID}, the value of the annotation
  */
 public record AppArmorRequest(Type type, String name) {
   private static final String ANNOTATION = "container.apparmor.security.beta.kubernetes.io/";
@@ -16,7 +16,7 @@ public record AppArmorRequest(Type type, String name) {
 
   public enum Type { RUNTIME_DEFAULT, LOCALHOST, UNCONFINED, INVALID }
 
-  /** In kubelet's order: the container's field, the deprecated annotation, the pod's field. */
+  /** Looks in kubelet's order: the container's field, the deprecated annotation, the pod's field. */
   public static Optional<AppArmorRequest> of(Pod pod, Container container) {
     return ofField(container.securityContext().appArmorProfile())
         .or(() -> ofAnnotation(pod.annotation(ANNOTATION + container.name())))

@@ -4,9 +4,11 @@ import dev.keelson.orchestrator.types.core.v1.RestartPolicy;
 
 /** The kind of a container in its pod. */
 public enum ContainerRole {
-  /** Runs to its end before the next one starts. */
+  /** Runs to completion before the next one starts. */
   INIT,
-  /** An init container that stays: the next one starts when it runs, and it ends after the main ones. */
+  /**
+   * An init container that keeps running. The next one starts once it has started, and it stops after the main ones.
+   */
   SIDECAR,
   MAIN,
   /** A container for debugging, which was added later. It runs once, and the pod does not depend on it. */

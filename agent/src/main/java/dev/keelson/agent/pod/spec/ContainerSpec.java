@@ -10,7 +10,7 @@ import java.util.Optional;
 /**
  * The specification of one container.
  *
- * @param definition all of it, for the runtime; never changed
+ * @param definition the complete spec, for the runtime; never modified
  */
 public record ContainerSpec(
     String name, String image, PullPolicy pullPolicy, ContainerRole role, Container definition) {
@@ -31,17 +31,17 @@ public record ContainerSpec(
         spec.imagePullPolicy().orElse(PullPolicy.IF_NOT_PRESENT), role, spec);
   }
 
-  /** The container whose processes an ephemeral container sees; empty for none. */
+  /** Returns the container whose PID namespace an ephemeral container joins; empty for none. */
   public String target() {
     return EphemeralContainer.of(definition.json()).targetContainerName();
   }
 
-  /** The container's own policy, or else the pod's. */
+  /** Returns the container's own policy, or else the pod's. */
   public RestartPolicy restartPolicy(RestartPolicy ofPod) {
     return RestartPolicy.of(definition.restartPolicy().orElse("")).orElse(ofPod);
   }
 
-  /** The action of the first of the container's {@code restartPolicyRules} that matches. */
+  /** Returns the action of the first of the container's {@code restartPolicyRules} that matches. */
   public Optional<RestartAction> rule(int exitCode) {
     for (var rule : definition.restartPolicyRules()) {
       var codes = rule.exitCodes();
@@ -64,7 +64,7 @@ public record ContainerSpec(
     return onExit(exitCode, ofPod) != RestartAction.NONE;
   }
 
-  /** Where events say that they are about this container. */
+  /** Returns the {@code fieldPath} with which events refer to this container. */
   public String fieldPath() {
     return switch (role) {
       case INIT, SIDECAR -> "spec.initContainers{";

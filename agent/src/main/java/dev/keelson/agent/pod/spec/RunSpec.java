@@ -12,9 +12,7 @@ import java.util.OptionalLong;
  * What the state machine needs of a pod's specification and metadata.
  *
  * @param containers init containers first and ephemeral ones last, each in the pod's order
- * @param activeDeadline {@code activeDeadlineSeconds}
- * @param deleting whether it is being deleted
- * @param grace how long its containers have to end
+ * @param grace the termination grace period
  */
 public record RunSpec(
     String namespace, String name, String uid, List<ContainerSpec> containers, RestartPolicy restartPolicy,
@@ -26,7 +24,6 @@ public record RunSpec(
     containers = List.copyOf(containers);
   }
 
-  /** Of a pod as the API has it. */
   public static RunSpec of(Pod pod) {
     var spec = pod.spec();
     var containers = new ArrayList<ContainerSpec>();

@@ -1,9 +1,9 @@
 /**
- * The parts of a pod's specification that decide about its life cycle, as values.
+ * The parts of a pod's specification that determine its life cycle.
  *
- * <p>Enter at {@link dev.keelson.agent.pod.spec.RunSpec}. Immutable.
+ * <p>Start at {@link dev.keelson.agent.pod.spec.RunSpec}. All classes are immutable.
  *
- * <p>Must not know: what has become of the pod.
+ * <p>Must not know: the pod's current state.
  */
 @NullMarked
 package dev.keelson.agent.pod.spec;

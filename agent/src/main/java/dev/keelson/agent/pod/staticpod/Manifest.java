@@ -30,29 +30,29 @@ import java.util.stream.Collectors;
  * applyDefaults} does. The API's schema is loaded for each file and not kept, to save memory.
  */
 final class Manifest {
-  /** Says of a pod what it is, and changes with the file: also the uid under which the pod runs. */
+  /** The annotation with the hash of the manifest, which is also the pod's uid. */
   static final String HASH = "kubernetes.io/config.hash";
 
   static final String SOURCE = "kubernetes.io/config.source";
 
   private Manifest() {}
 
-  /** The pod of a file. The error names the file, the line and the cause. */
+  /** Parses a file. An error names the file, the line and the cause. */
   static Pod pod(TextFile file, String nodeName, Consumer<String> warnings) throws IOException {
     try {
       return pod(file.text(), file.name(), nodeName, warnings);
     } catch (BadManifest wrong) {
       var settings = new SettingsFile(file);
-      var _ = settings.object(); // its errors of syntax are clearer than those for clients of the API
+      var _ = settings.object(); // its syntax errors are clearer than the API's
       throw settings.error(String.valueOf(wrong.getMessage()));
     }
   }
 
   /**
-   * The pod of a file's text.
+   * Parses the text of a manifest.
    *
-   * @param place of the file: the same text in another file is another pod
-   * @param warnings gets a sentence for each field that has no effect
+   * @param place the file's path, because the same text in another file is another pod
+   * @param warnings receives a message for each field that has no effect
    */
   static Pod pod(String text, String place, String nodeName, Consumer<String> warnings) throws BadManifest {
     if (text.isBlank()) {
@@ -103,7 +103,7 @@ final class Manifest {
     metadata.editAnnotations().put(HASH, hash);
     metadata.editAnnotations().put(SOURCE, "file");
     var spec = pod.editSpec().setNodeName(nodeName);
-    // No taint drives a node's own pods away.
+    // Taints never evict static pods.
     spec.editTolerations()
         .add(Toleration.empty().setOperator(TolerationOperator.EXISTS).setEffect(TaintEffect.NO_EXECUTE));
     pod.setStatus(PodStatus.empty().setPhase(PodPhase.PENDING));

@@ -21,7 +21,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads the manifests of a directory, or a single file. Owned by one thread.
+ * Reads the manifests of a directory, or a single file. The worker "static-pods" owns it.
  *
  * <p>A file that has just changed may be incomplete, so it is used when two checks in a row find it unchanged. A file
  * that cannot be parsed leaves its pod running as before.
@@ -36,7 +36,7 @@ final class ManifestDirectory {
   private final Set<Path> reported = new HashSet<>();
   private boolean begun;
 
-  /** By which a change is noticed without reading. */
+  /** The attributes that reveal a change of a file without reading it. */
   private record Stamp(long modified, long bytes, String file) {
     static Stamp of(Path path) throws IOException {
       var attributes = Files.readAttributes(path, BasicFileAttributes.class);
@@ -46,9 +46,9 @@ final class ManifestDirectory {
   }
 
   /**
-   * A file, as it was the last time.
+   * A file as of the last check.
    *
-   * @param read whether {@code pod} is what it says; else it is what it said before
+   * @param read whether this version was parsed; if not, {@code pod} is from an earlier version
    */
   private record Known(Stamp stamp, boolean read, Optional<Pod> pod) {}
 
@@ -57,7 +57,7 @@ final class ManifestDirectory {
     this.nodeName = nodeName;
   }
 
-  /** The pods that are to run now. */
+  /** Checks the files, and returns the pods that should run now. */
   SortedMap<ObjectKey, Pod> look() {
     try {
       var now = new TreeMap<Path, Known>();

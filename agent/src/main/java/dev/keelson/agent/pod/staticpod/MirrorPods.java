@@ -56,8 +56,8 @@ public final class MirrorPods implements AutoCloseable {
   /**
    * Starts the worker that maintains the mirror pods.
    *
-   * @param node as the API has it, which owns the mirrors; empty while that is not known
-   * @param reports write statuses of pods
+   * @param node supplies the Node that owns the mirrors; empty while it is unknown
+   * @param reports writes pod statuses to the API
    */
   public static MirrorPods start(ApiClient client, Supplier<Optional<Node>> node,
       BiConsumer<ObjectKey, Report> reports, InstantSource clock) {
@@ -92,7 +92,7 @@ public final class MirrorPods implements AutoCloseable {
   public void changed(Optional<Pod> before, Optional<Pod> after) {
     before.or(() -> after).map(ObjectKey::of).ifPresent(key -> {
       after.ifPresentOrElse(mirror -> mirrors.put(key, mirror), () -> mirrors.remove(key));
-      // A mirror's own status comes back as a change: there is nothing to do about that.
+      // Ignores the changes that the mirror's own status updates cause.
       boolean news = before.isEmpty() || after.filter(now -> !now.isDeleting()).isEmpty();
       if (news || after.filter(Report::isOverruled).isPresent()) {
         due.add(key);
@@ -132,7 +132,7 @@ public final class MirrorPods implements AutoCloseable {
     var mirror = Optional.ofNullable(mirrors.get(key));
     if (mirror.isPresent() && pod.filter(one -> isOf(mirror.get(), one)).isEmpty()) {
       remove(key, mirror.get());
-      return pod.isEmpty(); // The informer says when it is gone; that may be before or after.
+      return pod.isEmpty(); // The informer may report the deletion before or after this.
     }
     if (pod.isEmpty()) {
       return true;

@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class StaticPods implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(StaticPods.class);
-  /** What a look costs is a few system calls. */
+  /** A check costs only a few system calls. */
   private static final Duration LOOK_PERIOD = Duration.ofSeconds(1);
 
   private final Optional<ManifestDirectory> manifests;
@@ -52,7 +52,7 @@ public final class StaticPods implements AutoCloseable {
   /**
    * Runs nothing before it is started, because the object that runs pods needs its reports first.
    *
-   * @param place of the manifests, if there are any
+   * @param place the directory or file of the manifests, if any
    */
   public StaticPods(Optional<Path> place, String nodeName, MirrorPods mirrors, InstantSource clock) {
     this.manifests = place.map(path -> new ManifestDirectory(path, nodeName));
@@ -60,7 +60,7 @@ public final class StaticPods implements AutoCloseable {
     this.clock = clock;
   }
 
-  /** Takes from a pod of the API the word that it is a node's own: those are always taken, and never evicted. */
+  /** Removes the static pod annotation from a pod of the API, since static pods are always admitted, never evicted. */
   public static void removeMirrorMark(Pod pod) {
     pod.metadata().annotations().remove(Manifest.SOURCE);
   }
@@ -87,7 +87,7 @@ public final class StaticPods implements AutoCloseable {
     }
   }
 
-  /** Starts and ends pods as far as possible now, so that {@code wanted} runs. */
+  /** Starts and stops pods so that {@code wanted} runs. A replacement waits until its old pod is gone. */
   void settle(SortedMap<ObjectKey, Pod> wanted) {
     Map.copyOf(running).forEach((key, pod) -> {
       boolean stays = wanted.containsKey(key) && wanted.get(key).uid().equals(pod.uid());
@@ -122,9 +122,8 @@ public final class StaticPods implements AutoCloseable {
   }
 
   /**
-   * Where the node's reports go: those of static pods to their mirrors, all others on.
-   *
-   * @param others must not wait, as this does not
+   * Returns a receiver that routes the reports of static pods to their mirrors, and all others to {@code others}, which
+   * must not block.
    */
   public BiConsumer<ObjectKey, Report> reports(BiConsumer<ObjectKey, Report> others) {
     return (key, report) -> {

@@ -13,7 +13,9 @@ import java.util.List;
  * @param before the status that was reported before: a condition keeps its time while its status is the same
  */
 record ConditionList(List<PodCondition> conditions, PodStatus before, Instant now) {
-  /** @param generation of the pod; 0 if its server counts none */
+  /**
+   * @param generation the pod's generation; 0 if the API server does not set one
+   */
   void add(String type, boolean holds, String reason, String message, long generation) {
     var status = holds ? "True" : "False";
     var old = before.condition(type).orElse(PodCondition.ABSENT);
@@ -38,8 +40,8 @@ record ConditionList(List<PodCondition> conditions, PodStatus before, Instant no
   }
 
   /**
-   * What is left out of a patch stays as it was, so what held before is taken back. The API may still have a condition
-   * of a resize whose removal was superseded by this report.
+   * Sets a former field to null, because a patch keeps the fields that it omits. The API may still have a condition of
+   * a resize whose removal was superseded by this report.
    */
   private static void clear(PodCondition condition, String field, PodCondition old) {
     // A null in the last report counts too, because that report may never have been sent.

@@ -46,7 +46,7 @@ final class ContainerStatuses {
     return status;
   }
 
-  /** An init container that is through counts as ready, an ephemeral one never does. */
+  /** An init container that has succeeded counts as ready, an ephemeral one never does. */
   private static boolean isReady(ContainerRun run) {
     return switch (run.spec().role()) {
       case INIT -> run.hasSucceeded();
@@ -74,13 +74,13 @@ final class ContainerStatuses {
     };
   }
 
-  /** Until it runs again, a container that ended is shown as it ended. */
+  /** Shows the last termination until the container runs again. */
   private static ContainerState ended(ContainerRun run, PodRun pod) {
     return run.last().map(ContainerStatuses::terminated).orElseGet(() -> waiting(
         pod.inits().findAny().isPresent() ? "PodInitializing" : "ContainerCreating", ""));
   }
 
-  /** Whether the API or the next agent could take the container for finished if its state showed its last end. */
+  /** Whether the API or the next agent could take the container for finished if its state showed its last exit. */
   private static boolean wouldBeFinal(ContainerRun run, PodRun pod) {
     return run.last().filter(end -> pod.spec().mayRestartAll()
         || (run.is(ContainerRole.MAIN) && !run.spec().startsAgain(end.exitCode(), pod.spec().restartPolicy())))
@@ -97,7 +97,7 @@ final class ContainerStatuses {
         GoDuration.format(run.crashes().delay()), run.name(), spec.name(), spec.namespace(), spec.uid()));
   }
 
-  /** The newest end that {@code state} does not show. */
+  /** Returns the newest termination that {@code state} does not show. */
   private static ContainerState lastState(ContainerRun run, PodRun pod) {
     boolean further = switch (run.state()) {
       case Running _, Terminating _, ImagePullFailed _, ImagePullBackOff _, CreateFailed _ -> true;

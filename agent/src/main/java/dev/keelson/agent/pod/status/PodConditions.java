@@ -28,12 +28,7 @@ final class PodConditions {
   private final Pod pod;
   private final ConditionList list;
 
-  /**
-   * Of a run.
-   *
-   * @param pod as the API has it, with conditions that others write
-   * @param before the status that was reported before
-   */
+  /** {@code pod} has the conditions that others write, and {@code before} is the previously reported status. */
   PodConditions(PodRun run, Pod pod, PodStatus before, Instant now) {
     this.run = run;
     this.pod = pod;

@@ -19,11 +19,10 @@ public final class PodStatuses {
   private PodStatuses() {}
 
   /**
-   * Of a run.
+   * Computes the status from the pod's state.
    *
-   * @param pod as the API has it, for its generation and its readiness gates
-   * @param before what was reported before: conditions keep their times where nothing has changed
-   * @param hostAddresses the node's
+   * @param pod the pod's object, for its generation and its readiness gates
+   * @param before the previous report, from which unchanged conditions keep their timestamps
    */
   public static PodStatus of(PodRun run, Pod pod, PodStatus before, List<String> hostAddresses, Instant now) {
     var status = PodStatus.empty().setPhase(run.phase());

@@ -21,8 +21,8 @@ public final class ResizeStatus {
   /**
    * Changes {@code status}, which {@link PodStatuses} has written.
    *
-   * @param pod with its allocated size
-   * @param before what was reported before
+   * @param pod the pod with its allocated size
+   * @param before the previously reported status
    */
   public static void addTo(PodStatus status, PodResize resize, PodRun run, Pod pod, PodStatus before, Instant now) {
     if (run.wasRejected()) {
@@ -51,7 +51,7 @@ public final class ResizeStatus {
         .ifPresent(container -> status.setResources(resize.actuated(container).container(name)));
   }
 
-  /** Without the pod's overhead, which readers add themselves. */
+  /** Omits the pod's overhead, which readers add themselves. */
   private static void pod(PodStatus status, PodResize resize, Pod pod) {
     var allocated = PodAmounts.bareRequests(pod.spec());
     if (!allocated.isEmpty()) {

@@ -1,7 +1,8 @@
 /**
- * Writes the {@code status} of a pod in the API from the state of its life cycle.
+ * Computes the {@code status} of a pod from the state of its life cycle.
  *
- * <p>Enter at {@link dev.keelson.agent.pod.status.PodStatuses}. Functions of values.
+ * <p>Start at {@link dev.keelson.agent.pod.status.PodStatuses}. The code keeps no state, and runs on the worker "pod
+ * lifecycle".
  *
  * <p>Must not know: the API's client, and what happens to a pod next, which {@link dev.keelson.agent.pod.PodMachine}
  * decides.

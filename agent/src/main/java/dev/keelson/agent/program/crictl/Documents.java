@@ -48,7 +48,7 @@ final class Documents {
     }));
   }
 
-  /** With the keys of all objects in order, as Go writes maps. */
+  /** Sorts the keys of all objects, as Go writes maps. */
   static JsonNode sorted(JsonNode node) {
     if (node.isArray()) {
       return JsonNodeFactory.instance.arrayNode().addAll(node.valueStream().map(Documents::sorted).toList());

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Tables, IDs, ages and sizes as crictl prints them. */
+/** Formats tables, IDs, ages and sizes as crictl prints them. */
 final class Formats {
   private static final int COLUMN_MIN = 20;
   private static final int COLUMN_GAP = 3;
@@ -72,7 +72,7 @@ final class Formats {
     return days < 2 * 365 ? days / 30 + " months" : Math.max(2, age.toDays() / 365) + " years";
   }
 
-  /** Three significant digits, in powers of 1000. */
+  /** Formats a size with three significant digits, in powers of 1000. */
   static String size(long bytes) {
     var rounded = new BigDecimal(bytes, new MathContext(3, RoundingMode.HALF_EVEN));
     int unit = (rounded.precision() - rounded.scale() - 1) / 3;

@@ -48,7 +48,7 @@ public final class ImagesCommand extends RuntimeCommand {
     return rows;
   }
 
-  /** As REPOSITORY:TAG. An image without tags has one row too. */
+  /** Returns the names as REPOSITORY:TAG, or a placeholder for an image without tags. */
   private static Stream<String> names(Image image) {
     List<String> tags = image.getRepoTagsList();
     return tags.isEmpty() ? Stream.of(digestPart(image, 0) + ":" + NONE) : tags.stream();
@@ -64,7 +64,7 @@ public final class ImagesCommand extends RuntimeCommand {
     return name.substring(0, Math.max(0, name.lastIndexOf(':')));
   }
 
-  /** A part of the image's first REPOSITORY@DIGEST. */
+  /** Returns a part of the image's first REPOSITORY@DIGEST. */
   private static String digestPart(Image image, int index) {
     var parts = image.getRepoDigestsCount() == 0 ? new String[0] : image.getRepoDigests(0).split("@", -1);
     return parts.length == 2 ? parts[index] : NONE;

@@ -16,7 +16,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code crictl inspect}, {@code inspectp} and {@code inspecti}: a status with the runtime's own details. */
+/** {@code crictl inspect}, {@code inspectp} and {@code inspecti}: prints a status with the runtime's own details. */
 public abstract class InspectCommand extends RuntimeCommand {
   /** Go's zero time, which crictl prints for what has not happened yet. */
   private static final String NEVER = "0001-01-01T00:00:00Z";

@@ -1,7 +1,8 @@
 /**
  * The subcommands of {@code keelson crictl}, with the flags and output formats of crictl. They only read.
  *
- * <p>Each one extends {@link dev.keelson.agent.program.crictl.RuntimeCommand}, and has a connection of its own.
+ * <p>Each one extends {@link dev.keelson.agent.program.crictl.RuntimeCommand}, opens its own connection, and runs on
+ * the main thread.
  *
  * <p>Must not know: the API server, and the state of the agent.
  */

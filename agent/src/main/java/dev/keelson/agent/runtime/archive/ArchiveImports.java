@@ -24,7 +24,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Decides which archives need an import, and records the results in a JSON file: for each path its {@code stamp}, its
- * {@code images} and, after a failure, an {@code error}. Without the file, everything is imported again.
+ * {@code images} and, after a failure, an {@code error}. Without the file, everything is imported again. Thread-safe.
  */
 final class ArchiveImports {
   private static final Logger LOG = LoggerFactory.getLogger(ArchiveImports.class);
@@ -40,7 +40,9 @@ final class ArchiveImports {
   private boolean scanned;
   private volatile Set<String> images = Set.of();
 
-  /** @param groups of directories; the archives of a group are imported after those of the groups before it */
+  /**
+   * @param groups lists of directories; the archives of a group are imported after those of the groups before it
+   */
   ArchiveImports(List<List<Path>> groups, Path resultsFile, ImageStore store, Consumer<String> failures) {
     this.groups = List.copyOf(groups);
     this.resultsFile = resultsFile;
@@ -61,17 +63,16 @@ final class ArchiveImports {
     return SUFFIX.matcher(archive.getFileName().toString()).replaceFirst("");
   }
 
-  /** The images of the archives that were there at the last scan. Any thread. */
+  /** Returns the images of the archives that the last scan found. */
   Set<String> images() {
     return images;
   }
 
-  /** Why the last scan could not import that archive. Any thread. */
+  /** Returns why the last scan could not import the archive. */
   Optional<String> failure(Path archive) {
     return Optional.ofNullable(results.path(archive.toString()).path("error").textValue());
   }
 
-  /** Any thread. */
   void scan() throws InterruptedException {
     scanning.lockInterruptibly();
     try {
@@ -134,7 +135,7 @@ final class ArchiveImports {
     return status.get("size") + " " + status.get("ino") + " " + status.get("ctime");
   }
 
-  /** In the order of import, so that of two archives with the same tag the one that arrived last wins. */
+  /** Lists the files by ctime, so that of two archives with the same tag the one that arrived last wins. */
   private static List<Path> files(List<Path> directories) {
     var files = new ArrayList<Path>();
     for (var directory : directories) {

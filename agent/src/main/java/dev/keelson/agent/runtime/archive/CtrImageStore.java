@@ -37,7 +37,7 @@ public final class CtrImageStore implements ImageStore {
   private final Runnable sync;
 
   /**
-   * For the runtime at this socket.
+   * Creates a store for the runtime at {@code socket}.
    *
    * @param present whether the runtime's CRI service has an image
    * @param sync makes imported images durable
@@ -77,7 +77,7 @@ public final class CtrImageStore implements ImageStore {
     return names;
   }
 
-  /** The name under which CRI looks for an image. One without a repository is named after its file. */
+  /** Returns the name under which CRI looks for an image. One without a repository is named after its file. */
   static String fullName(String imported, Path archive) {
     var tagOnly = TAG_ONLY.matcher(imported);
     var stem = ArchiveImports.stem(archive).toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]+", "-");
@@ -113,7 +113,7 @@ public final class CtrImageStore implements ImageStore {
     }
   }
 
-  /** By content, because compressed archives are often named {@code .tar}. */
+  /** Detects the compression by content, because compressed archives are often named {@code .tar}. */
   private static Optional<String> decompressor(Path archive) throws IOException {
     try (InputStream in = Files.newInputStream(archive)) {
       var magic = HexFormat.of().formatHex(in.readNBytes(4));

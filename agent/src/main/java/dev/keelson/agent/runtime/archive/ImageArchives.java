@@ -49,7 +49,7 @@ public final class ImageArchives implements AutoCloseable {
    * @param directory the archives of the administrator; it is created and watched
    * @param shared the directory of {@link SharedArchives}
    * @param results the file that records what was imported
-   * @param failures gets a sentence for each archive that cannot be imported
+   * @param failures receives a message for each archive that cannot be imported
    */
   public static ImageArchives start(
       Optional<Path> packaged, Path directory, Path shared, Path results, ImageStore store, Consumer<String> failures) {
@@ -64,7 +64,7 @@ public final class ImageArchives implements AutoCloseable {
     imported.await();
   }
 
-  /** The full names of the images whose archives exist. Garbage collection keeps them: no registry may have them. */
+  /** Returns the names of the archives' images. Garbage collection keeps them, as they may not be in any registry. */
   public Set<String> images() {
     return imports.images();
   }

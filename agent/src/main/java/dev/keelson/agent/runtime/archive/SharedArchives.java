@@ -25,13 +25,18 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Fetches and imports the images that were loaded on a server, and deletes the archives of removed ones. */
+/**
+ * Fetches and imports the images that were loaded on a server, and deletes the archives of removed ones. The worker of
+ * {@link CatalogFollower} owns it.
+ */
 public final class SharedArchives implements CatalogFollower.Pass {
-  /** In the agent's data directory. */
+  /** The directory's name in the agent's data directory. */
   public static final String DIRECTORY = "shared-images";
 
   private static final Logger LOG = LoggerFactory.getLogger(SharedArchives.class);
-  /** An estimate: the archive, the runtime's copy of its layers, and the unpacked files. */
+  /**
+   * The estimated disk space, in archive sizes: the archive, the runtime's copy of its layers, and the unpacked files.
+   */
   private static final int COPIES = 3;
 
   private final Path directory;

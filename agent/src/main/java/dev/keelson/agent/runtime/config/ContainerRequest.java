@@ -27,14 +27,13 @@ import java.util.Map;
 /**
  * What a runtime needs to create a container.
  *
- * @param container as the pod has it
- * @param attempt from 0; names the log
- * @param imageId the image that was found under the container's name for it
+ * @param attempt counts from 0, and names the log file
+ * @param imageId the id to which the container's image name was resolved
  */
 public record ContainerRequest(
     Pod pod, Container container, int attempt, String imageId, Map<String, String> environment,
     List<MountPoint> mounts) {
-  /** The log's path below the pod's directory of logs. */
+  /** Returns the log's path relative to the pod's log directory. */
   public static String log(String container, int attempt) {
     return container + "/" + attempt + ".log";
   }

@@ -16,7 +16,7 @@ public final class Labels {
   /** Our own annotation of a container, in JSON: the IDs of its devices, by the resource of their plugin. */
   static final String DEVICES = "keelson.dev/devices";
 
-  /** Annotations, in JSON: with them a container's hook can run when nothing else is known of its pod. */
+  /** Annotations in JSON that let a container's preStop hook run after its pod's object is gone. */
   public static final String PRE_STOP = "io.kubernetes.container.preStopHandler";
   public static final String PORTS = "io.kubernetes.container.ports";
 

@@ -7,7 +7,7 @@ import dev.keelson.agent.runtime.cri.proto.PodSandboxConfig;
 import dev.keelson.orchestrator.types.core.v1.PodSpec;
 import java.util.Optional;
 
-/** Which of the node's namespaces a pod uses, and which its containers share. */
+/** Computes which of the node's namespaces a pod uses, and which its containers share. */
 public final class Namespaces {
   private Namespaces() {}
 
@@ -20,9 +20,9 @@ public final class Namespaces {
   }
 
   /**
-   * Of a container in a sandbox.
+   * Returns the namespaces of a container in a sandbox.
    *
-   * @param target the container whose processes it is to see
+   * @param target the container whose PID namespace it joins
    * @throws ConfigFailure if the sandbox lacks the user namespace that the pod asks for
    */
   public static NamespaceOption of(PodSpec spec, PodSandboxConfig sandbox, Optional<String> target)

@@ -26,7 +26,7 @@ public record PluginEdits(List<Allocation> allocations) {
   /** The runtime sends all annotations with each list of its containers. */
   private static final int RECORD_CHARS_MAX = 16 << 10;
 
-  /** The variables of the plugins, and then these. */
+  /** Returns the plugins' variables, overridden by the container's own. */
   public Map<String, String> environment(Map<String, String> own) {
     if (allocations.isEmpty()) {
       return own;
@@ -37,7 +37,7 @@ public record PluginEdits(List<Allocation> allocations) {
     return all;
   }
 
-  /** These, and those of the plugins. Names in annotations count, because a runtime without CDI would ignore them. */
+  /** Adds the plugins' CDI names, including those in annotations, which a runtime without CDI would ignore. */
   public List<String> cdiNames(List<String> claimed) {
     var names = new ArrayList<>(claimed);
     for (var allocation : allocations) {

@@ -26,9 +26,9 @@ public final class SandboxConfig {
   private SandboxConfig() {}
 
   /**
-   * For one attempt.
+   * Returns the configuration for one attempt to create the sandbox.
    *
-   * @param domain of the cluster
+   * @param domain the cluster domain
    * @param cgroupParent where the runtime puts the pod's cgroups
    */
   public static PodSandboxConfig of(
@@ -55,8 +55,8 @@ public final class SandboxConfig {
   }
 
   /**
-   * For creating a container of the pod as it is now. A runtime looks at this, not at the sandbox that runs, before it
-   * allows a privileged container, and one for debugging may have been added since.
+   * Updates the privileged flag for the creation of a container. The runtime checks this configuration, not the running
+   * sandbox, and a privileged ephemeral container may have been added since.
    */
   public static PodSandboxConfig current(PodSandboxConfig made, Pod pod) {
     var config = made.toBuilder();
@@ -64,7 +64,7 @@ public final class SandboxConfig {
     return config.build();
   }
 
-  /** With a user namespace that maps the users and groups from 0 to a range of the node's. */
+  /** Adds a user namespace that maps the users and groups from 0 to a range of the node's. */
   public static PodSandboxConfig withUsers(PodSandboxConfig sandbox, long firstHostId, int length) {
     var range = IDMapping.newBuilder().setHostId((int) firstHostId).setLength(length).build(); // unsigned in CRI
     var config = sandbox.toBuilder();
@@ -87,7 +87,7 @@ public final class SandboxConfig {
     return linux.build();
   }
 
-  /** Ports of the node that lead to the pod's. On the node's own network there is nothing to lead. */
+  /** Returns the host port mappings, which a hostNetwork pod does not need. */
   private static List<PortMapping> ports(PodSpec spec) {
     var mappings = new ArrayList<PortMapping>();
     if (!spec.hostNetwork()) {

@@ -30,7 +30,7 @@ import java.util.OptionalLong;
  * win.
  */
 public final class SecurityOptions {
-  /** What a container does not see of the kernel unless its procMount says so. */
+  /** The paths that are masked unless procMount is Unmasked. */
   private static final List<String> MASKED = List.of("/proc/asound", "/proc/acpi", "/proc/kcore", "/proc/keys",
       "/proc/interrupts", "/proc/latency_stats", "/proc/timer_list", "/proc/timer_stats", "/proc/sched_debug",
       "/proc/scsi", "/sys/firmware", "/sys/devices/virtual/powercap");
@@ -45,7 +45,7 @@ public final class SecurityOptions {
   private final SecurityContext own;
   private final Optional<AppArmorRequest> appArmor;
 
-  /** Whom a message is about. */
+  /** Names the pod and the container in error messages. */
   private final String subject;
 
   private SecurityOptions(Pod pod, Container container) {
@@ -57,7 +57,7 @@ public final class SecurityOptions {
   }
 
   /**
-   * The options for one container.
+   * Returns the options for one container.
    *
    * @param image specifies the user if nothing else does
    * @param seccompDefault whether a container without a profile gets the runtime's default instead of none
@@ -144,7 +144,7 @@ public final class SecurityOptions {
     };
   }
 
-  /** A profile that is named is loaded in the kernel, and the runtime says so if it is not. */
+  /** The runtime reports an error if a named profile is not loaded in the kernel. */
   private SecurityProfile appArmor(AppArmorRequest profile) throws ConfigFailure {
     var built = SecurityProfile.newBuilder();
     return switch (profile.type()) {

@@ -42,7 +42,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Starts and stops containers, and reports how they ended. Blocks. */
+/** Starts and stops containers, and reports how they exited. Keeps no state; blocks the calling pod thread. */
 public final class ContainerWork {
   private static final Logger LOG = LoggerFactory.getLogger(ContainerWork.class);
 
@@ -72,9 +72,9 @@ public final class ContainerWork {
   }
 
   /**
-   * A container that was started, and why its postStart hook failed if it did; then it has to be stopped.
+   * A container that was started. If its postStart hook failed, the caller has to stop it.
    *
-   * @param startedAt before the hook; the initial delays of probes count from then
+   * @param startedAt the time before the hook; the initial delays of probes count from then
    */
   public record Started(String id, Instance instance, Instant startedAt, Optional<String> hookFailure) {}
 
@@ -110,10 +110,10 @@ public final class ContainerWork {
   }
 
   /**
-   * Starts it.
+   * Creates and starts a container, and runs its postStart hook.
    *
-   * @param target the container whose processes it can see
-   * @param starting gets its id before its postStart hook runs
+   * @param target the container whose PID namespace it joins
+   * @param starting receives the container's id before the postStart hook runs
    */
   public Started begin(Pod pod, Container container, int attempt, Sandbox sandbox, Optional<String> target,
       Consumer<String> starting) throws StartFailure, InterruptedException {
@@ -163,7 +163,7 @@ public final class ContainerWork {
 
   /**
    * Whether the container was started although the request for it failed; it may have exited since. False if the
-   * runtime does not tell.
+   * runtime does not respond.
    */
   private boolean hasBegun(String id) throws InterruptedException {
     var state = new AtomicReference<>(ContainerState.CONTAINER_CREATED);
@@ -240,9 +240,7 @@ public final class ContainerWork {
     }
   }
 
-  /**
-   * A container that was created without this process learning of it still has the name, which the next attempt needs.
-   */
+  /** Removes a container that was created although the request failed, because the next attempt needs its name. */
   private void removeNamesake(Place place, String name) throws InterruptedException {
     var uid = place.pod().uid();
     try {
@@ -267,7 +265,7 @@ public final class ContainerWork {
         settings.runtimeName() + "://" + id, name, digest, RecursiveMounts.werePossible(container, status), user);
   }
 
-  /** For details that are not worth failing a start. */
+  /** Returns an empty status after a failure, because its details are not worth failing a start. */
   private ContainerStatus statusIfKnown(String id) {
     try {
       return podDependencies.cri().containers().status(id);
@@ -277,7 +275,7 @@ public final class ContainerWork {
   }
 
   /**
-   * Returns when it has ended.
+   * Runs the preStop hook, stops the container, and returns when it has exited.
    *
    * @param hookFailed is called if the preStop hook fails; the container is stopped all the same
    */
@@ -301,7 +299,7 @@ public final class ContainerWork {
     return true;
   }
 
-  /** Stops a container whose preStop hook was begun earlier. Returns when it has ended. */
+  /** Stops a container whose preStop hook was begun earlier. Returns when it has exited. */
   public void endAfter(CountDownLatch hook, String id, Duration grace) throws CriFailure, InterruptedException {
     var begun = clock.instant();
     end(id, hook.await(grace.toMillis(), TimeUnit.MILLISECONDS) ? left(grace, begun) : Duration.ZERO);
@@ -320,7 +318,7 @@ public final class ContainerWork {
     }
   }
 
-  /** Stops it without its preStop hook. Returns when it has exited. */
+  /** Stops a container without its preStop hook. Returns when it has exited. */
   public void end(String id, Duration grace) throws CriFailure, InterruptedException {
     // The runtime counts whole seconds, and a container must not get less time than it was promised.
     var time = grace.compareTo(GRACE_MIN) < 0 ? GRACE_MIN : grace.plusMillis(999).truncatedTo(ChronoUnit.SECONDS);
@@ -332,7 +330,7 @@ public final class ContainerWork {
     retries.until("kill container " + id, () -> podDependencies.cri().containers().stop(id, Duration.ZERO));
   }
 
-  /** How it ended; empty while it runs. */
+  /** Returns how the container exited; empty while it runs. */
   public Optional<End> ended(Pod pod, Container container, String id) throws CriFailure {
     ContainerStatus status;
     try {
@@ -364,7 +362,7 @@ public final class ContainerWork {
     return end.get();
   }
 
-  /** A container must not start in the sandbox of another pod, nor end because another one has. */
+  /** Guards against a mix-up of ids, which would use another pod's sandbox or report another container's exit. */
   private static void require(String expected, String actual) {
     if (!expected.equals(actual)) {
       throw new IllegalStateException("expected " + expected + " from the container runtime, but got " + actual);

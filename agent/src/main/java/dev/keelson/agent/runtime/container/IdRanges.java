@@ -15,6 +15,7 @@ import java.util.stream.LongStream;
 /**
  * Allocates the ranges of the node's user and group ids for pods with {@code hostUsers: false}. The only state is a
  * file in the directory of each such pod, so a range survives restarts, and is free once that directory is removed.
+ * Thread-safe.
  */
 final class IdRanges {
   static final int LENGTH = 1 << 16;
@@ -46,14 +47,14 @@ final class IdRanges {
     this.etc = etc;
   }
 
-  /** The first id of the pod's range, if it has one. */
+  /** Returns the first id of the pod's range, if it has one. */
   OptionalLong find(String podUid) throws IOException {
     var text = TextFile.textIfExists(pods.resolve(podUid).resolve(FILE));
     // A number without its line end was cut short, and may be the id of one of the node's own users.
     return text.matches("\\d{1,10}\n") ? OptionalLong.of(Long.parseLong(text.strip())) : OptionalLong.empty();
   }
 
-  /** The first id of the pod's range, which is allocated unless it has one. */
+  /** Returns the first id of the pod's range, and allocates a range if the pod has none. */
   long allocate(String podUid) throws IOException {
     lock.lock();
     try {

@@ -18,7 +18,7 @@ record ImageMounts(Cri cri) {
   private static final Pattern VERSION = Pattern.compile("v?(\\d{1,4})\\.(\\d{1,4}).*");
 
   /**
-   * The mounts with the ids of their images.
+   * Returns the mounts with the ids of their images.
    *
    * @throws ConfigFailure if the runtime cannot mount one
    */

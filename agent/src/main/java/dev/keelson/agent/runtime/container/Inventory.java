@@ -22,13 +22,13 @@ public record Inventory(List<PodSandbox> sandboxes, Map<String, Container> conta
     return new Inventory(cri.sandboxes().list(), containers);
   }
 
-  /** The newest of a pod that is of use. */
+  /** Returns the pod's newest ready sandbox. */
   public Optional<PodSandbox> sandbox(String podUid) {
     return sandboxes.stream().filter(each -> podUid(each).equals(podUid)).filter(Inventory::isReady)
         .max(Comparator.comparingLong(PodSandbox::getCreatedAt));
   }
 
-  /** How many sandboxes a pod has had: also one that is of no use keeps its name until it is removed. */
+  /** Returns how many sandboxes the pod has had. Stopped ones count, because they keep their names until removed. */
   public int attempts(String podUid) {
     return sandboxes.stream().filter(each -> podUid(each).equals(podUid))
         .mapToInt(each -> each.getMetadata().getAttempt() + 1).max().orElse(0);
@@ -47,18 +47,18 @@ public record Inventory(List<PodSandbox> sandboxes, Map<String, Container> conta
     return container != null && container.getState() == ContainerState.CONTAINER_RUNNING;
   }
 
-  /** Which attempt of its container it is; 0 when it is not here. */
+  /** Returns the container's attempt number; 0 if the container is unknown. */
   public int attempt(String containerId) {
     var container = containerById.get(containerId);
     return container == null ? 0 : container.getMetadata().getAttempt();
   }
 
-  /** As its pod named it when the container was made; empty when that was not recorded. */
+  /** Returns the image name that the pod's spec had when the container was created, if it was recorded. */
   public Optional<String> image(String containerId) {
     return Optional.ofNullable(containerById.get(containerId)).map(each -> each.getAnnotationsMap().get(Labels.IMAGE));
   }
 
-  /** The ids of what runs in a sandbox, by the containers' names. */
+  /** Returns the ids of a sandbox's running containers, by name. */
   public Map<String, String> running(String sandboxId) {
     return containerById.values().stream()
         .filter(each -> each.getPodSandboxId().equals(sandboxId) && runs(each.getId()))

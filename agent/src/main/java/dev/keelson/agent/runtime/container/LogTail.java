@@ -17,7 +17,7 @@ final class LogTail {
 
   private static final int BYTES_MAX = 2_048;
 
-  /** Time, stream and a letter stand before each line. */
+  /** Each line starts with a timestamp, the stream and a tag. */
   private static final int WORDS_BEFORE = 3;
 
   private LogTail() {}

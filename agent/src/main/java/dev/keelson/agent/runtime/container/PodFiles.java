@@ -19,7 +19,7 @@ import java.util.List;
 
 /** The files that every container gets besides its volumes: {@code /etc/hosts} and the termination message. */
 final class PodFiles {
-  /** Of a message in status (kubelet's MaxContainerTerminationMessageLength). */
+  /** The limit of a termination message (kubelet's MaxContainerTerminationMessageLength). */
   private static final int MESSAGE_BYTES_MAX = 4_096;
 
   private static final Path HOSTS = Path.of("/etc/hosts");
@@ -65,7 +65,7 @@ final class PodFiles {
     return directory(pod).resolve("containers").resolve(container).resolve(Integer.toString(attempt));
   }
 
-  /** What a container left in its file, or with {@code FallbackToLogsOnError} the end of its log. */
+  /** Returns the container's termination message, or with {@code FallbackToLogsOnError} the end of its log. */
   String lastWords(Pod pod, Container container, ContainerStatus status) {
     var text = tail(message(pod, status.getMetadata().getName(), status.getMetadata().getAttempt()));
     boolean log = container.terminationMessagePolicy() == TerminationMessagePolicy.FALLBACK_TO_LOGS_ON_ERROR;

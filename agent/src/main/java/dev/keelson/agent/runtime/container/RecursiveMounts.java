@@ -21,7 +21,7 @@ final class RecursiveMounts {
   }
 
   /**
-   * The mounts as the sandbox's handler can make them.
+   * Returns the mounts, made non-recursive if the sandbox's handler lacks support.
    *
    * @throws ConfigFailure if a mount has to be recursive and cannot be
    */

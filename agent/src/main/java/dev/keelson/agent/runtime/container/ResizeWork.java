@@ -21,7 +21,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** Changes the limits of a pod's cgroup and of its running containers. Blocks. */
+/** Changes the limits of a pod's cgroup and of its running containers. Blocks the calling pod thread. */
 public final class ResizeWork {
   private final Cri cri;
   private final PodCgroups cgroups;
@@ -41,8 +41,8 @@ public final class ResizeWork {
    * Raises the pod's limits, lowers those of containers, lowers the pod's, and raises those of containers. So the
    * containers never have more than their pod, which cgroup v1 refuses. A step that fails ends the attempt.
    *
-   * @param pod with the new size
-   * @param ids of the containers to update, by name
+   * @param pod the pod with the new size
+   * @param ids the ids of the containers to update, by name
    */
   public ResizeResult resize(Pod pod, Map<String, String> ids) {
     var updates = new TreeMap<>(ids).entrySet().stream()
@@ -92,7 +92,7 @@ public final class ResizeWork {
     return Optional.empty();
   }
 
-  /** With cgroup v2, the kernel would accept such a limit and kill the container. */
+  /** Refuses limits below the current usage: with cgroup v2, the kernel would accept them and kill the container. */
   private Optional<String> memoryInUse(Pod pod, List<Update> updates) throws IOException {
     var errors = new ArrayList<String>();
     long ofPod = PodAmounts.cgroupLimit(pod.spec(), "memory").map(Quantity::value).orElse(0L);

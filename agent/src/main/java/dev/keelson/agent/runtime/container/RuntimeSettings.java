@@ -8,12 +8,12 @@ import java.util.List;
 /**
  * Settings for running pods.
  *
- * @param pods where each pod has a directory, named by its uid
- * @param logs where each pod has a directory of logs, where kubelet has it
- * @param nodeAddresses the usual one first
- * @param dns where cluster DNS answers; empty for none
- * @param domain of the cluster
- * @param runtimeName as the container runtime calls itself; the ids of containers begin with it
+ * @param pods the parent of the pods' directories, which are named by uid
+ * @param logs the parent of the pods' log directories, at kubelet's path
+ * @param nodeAddresses the node's addresses, the primary first
+ * @param dns the address of cluster DNS; empty for none
+ * @param domain the cluster domain
+ * @param runtimeName the name that the runtime reports, which prefixes container ids
  * @param seccompDefault whether containers without a seccomp profile get the runtime's default
  * @param verifiesPulls whether a pod needs credentials for an image that another pod has pulled with credentials
  */

@@ -17,7 +17,9 @@ public record RuntimeState(StatusResponse response) {
   private static final String NETWORK_READY = "NetworkReady";
   private static final ObjectMapper JSON = new ObjectMapper();
 
-  /** Why pods cannot run, in kubelet's words, which people search for. As in kubelet, only two conditions count. */
+  /**
+   * Returns why pods cannot run, in kubelet's words, which people search for. As in kubelet, only two conditions count.
+   */
   public List<String> problems() {
     return Stream.concat(
         failed(RUNTIME_READY).map(details -> "container runtime not ready: " + details).stream(),
@@ -28,7 +30,7 @@ public record RuntimeState(StatusResponse response) {
     return failed(NETWORK_READY).map(details -> "container runtime network not ready: " + details);
   }
 
-  /** The other conditions that are false, such as containerd's deprecation warnings. */
+  /** Returns the other conditions that are false, such as containerd's deprecation warnings. */
   public List<String> warnings() {
     return falseConditions().filter(condition -> !List.of(RUNTIME_READY, NETWORK_READY).contains(condition.getType()))
         .map(RuntimeState::details).toList();
@@ -47,7 +49,7 @@ public record RuntimeState(StatusResponse response) {
     return condition.getType() + "=false reason:" + condition.getReason() + " message:" + condition.getMessage();
   }
 
-  /** Sorted by name. containerd 1.x lists none, so they are taken from its configuration if the status is verbose. */
+  /** Returns the handlers by name. containerd 1.x lists none, so they come from the verbose status's configuration. */
   public List<HandlerFeatures> handlers() {
     var handlers = response.getRuntimeHandlersCount() == 0
         ? configuredHandlers().map(name -> new HandlerFeatures(name, false, false))

@@ -6,8 +6,8 @@ import java.util.List;
 /**
  * A pod's sandbox in the runtime: its namespaces and network.
  *
- * @param config what was asked for when it was made
- * @param addresses the usual one first; the node's on the node's own network
+ * @param config the configuration with which it was created
+ * @param addresses the primary address first; the node's addresses for a hostNetwork pod
  */
 public record Sandbox(String id, PodSandboxConfig config, List<String> addresses) {
   public Sandbox {

@@ -31,7 +31,7 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Creates and removes the sandboxes of pods. Blocks. */
+/** Creates and removes the sandboxes of pods. Thread-safe; blocks the calling pod thread. */
 public final class SandboxWork {
 
   private static final Logger LOG = LoggerFactory.getLogger(SandboxWork.class);
@@ -79,12 +79,12 @@ public final class SandboxWork {
     }
   }
 
-  /** Before {@link #make}: a fenced pod may have been replaced, and must then not even mount its volumes. */
+  /** Must precede {@link #make}: a fenced pod may have been replaced, and must then not even mount its volumes. */
   public void requireLease(Pod pod) throws FencingFailure {
     podDependencies.fence().require(pod, podDependencies.cgroups().directory(pod));
   }
 
-  /** Before {@link #make}: a CNI plugin may ask the pod resources API for the pod's devices. */
+  /** Must precede {@link #make}: a CNI plugin may ask the pod resources API for the pod's devices. */
   public void allocateDevices(Pod pod) throws AllocationFailure, InterruptedException {
     podDependencies.pluginDevices().allocate(pod);
   }
@@ -137,7 +137,7 @@ public final class SandboxWork {
     }
   }
 
-  /** The runtime handler of the pod's RuntimeClass. If it is missing, the pod must not run with another one. */
+  /** Returns the handler of the pod's RuntimeClass. If that is missing, the pod must not use another handler. */
   private String handler(Pod pod) throws SandboxFailure, InterruptedException {
     var name = pod.spec().runtimeClassName().orElse("");
     if (name.isEmpty()) {
@@ -218,8 +218,8 @@ public final class SandboxWork {
   }
 
   /**
-   * Removes the sandbox and its containers. The logs remain for inspection. Removing stops what runs, and containerd
-   * takes the network down each time that it stops a sandbox, so only a runtime that refuses is asked to stop it first.
+   * Removes the sandbox and its containers. The logs remain for inspection. A removal implies a stop, and containerd
+   * tears the network down at each stop, so a separate stop is sent only if the removal fails.
    */
   public void clear(String id) throws CriFailure, InterruptedException {
     try {
@@ -269,7 +269,7 @@ public final class SandboxWork {
     }
   }
 
-  /** For a pod that has ended: its sandbox no longer waits for volumes. Does not block. */
+  /** Cancels the wait for the volumes of a pod that has terminated. Does not block. */
   public void abandon(String uid) {
     podDependencies.volumes().abandon(uid);
   }
@@ -279,7 +279,7 @@ public final class SandboxWork {
     podDependencies.volumes().unpublish(uid);
   }
 
-  /** Likewise. */
+  /** A pod stays in the API until this has succeeded too. */
   public void releaseDevices(String uid) throws DeviceFailure, InterruptedException {
     podDependencies.devices().release(uid);
   }

@@ -1,9 +1,9 @@
 /**
- * Creates, starts, stops and removes the sandboxes and containers of pods, one call of the container runtime after
- * another.
+ * Creates, starts, stops and removes the sandboxes and containers of pods with sequences of CRI calls.
  *
- * <p>Enter at {@link dev.keelson.agent.runtime.container.SandboxWork} and {@link
- * dev.keelson.agent.runtime.container.ContainerWork}. Both block and keep no state; callers are virtual threads.
+ * <p>Start at {@link dev.keelson.agent.runtime.container.SandboxWork} and
+ * {@link dev.keelson.agent.runtime.container.ContainerWork}. Both block and keep no state; the virtual threads of
+ * {@code PodThreads} call them.
  *
  * <p>Must not know: when something is to be started or stopped, and the loop that decides it.
  */

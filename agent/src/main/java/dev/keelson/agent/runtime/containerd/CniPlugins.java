@@ -12,7 +12,7 @@ public final class CniPlugins {
   /** Where the plugins' own release and third-party networks, such as Calico, install their programs. */
   public static final Path STANDARD = Path.of("/opt/cni/bin");
 
-  /** Debian and Ubuntu, Fedora and RHEL, all others. */
+  /** The directories of Debian and Ubuntu, of Fedora and RHEL, and of all others. */
   public static final List<Path> DIRECTORIES = List.of(Path.of("/usr/lib/cni"), Path.of("/usr/libexec/cni"), STANDARD);
 
   private static final List<String> REQUIRED = List.of("bridge", "host-local", "portmap", "loopback");
@@ -20,7 +20,7 @@ public final class CniPlugins {
   private CniPlugins() {}
 
   /**
-   * The first of the directories that has all required plugins; containerd 1.x searches only one.
+   * Returns the first of the directories that has all required plugins; containerd 1.x searches only one.
    *
    * @throws IOException that names the missing plugins and their package
    */

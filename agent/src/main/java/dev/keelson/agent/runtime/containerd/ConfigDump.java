@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
  * from the dump, so the check needs no list of the keys of each version.
  */
 final class ConfigDump {
-  /** The line in the messages of 1.x and of 2.x. */
+  /** Matches the line number in the error messages of containerd 1.x and 2.x. */
   private static final Pattern POSITION = Pattern.compile("\\((\\d+), \\d+\\): |at row (\\d+) column \\d+: ");
 
   private final ObjectNode base;
@@ -96,7 +96,10 @@ final class ConfigDump {
     };
   }
 
-  /** containerd's own message. Its line number is of a file that the operator never sees, so the key replaces it. */
+  /**
+   * Extracts containerd's message. Its line number refers to a file that the operator never sees, so the key replaces
+   * it.
+   */
   private static String cause(String failure, String text) {
     var message = failure.lines().toList().getLast().replaceFirst("^.*?containerd: ", "");
     var position = POSITION.matcher(message);

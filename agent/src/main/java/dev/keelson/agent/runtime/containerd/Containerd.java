@@ -48,9 +48,9 @@ public final class Containerd implements AutoCloseable {
   }
 
   /**
-   * Starts it, unless it runs already. It may take a moment until it responds.
+   * Starts containerd, unless it runs already. It may take a moment until it responds.
    *
-   * @param log for its output
+   * @param log the file for its output
    * @throws IOException that says what is missing
    */
   public static Containerd start(ContainerdConfig config, NoProxy noProxy, Path log) throws IOException {
@@ -67,7 +67,7 @@ public final class Containerd implements AutoCloseable {
       running = Optional.empty();
     }
     AtomicFile.writeSecret(configuration(config), toml); // it may contain passwords
-    // One that is launched here inherits the agent's score.
+    // A containerd that is launched here inherits the agent's OOM score instead.
     running.ifPresent(found -> OomScore.protect(Path.of("/proc", Long.toString(found.pid())), "containerd"));
     var containerd = new Containerd(config, noProxy, new ProcessLog(log, LOG_BYTES_MAX),
         running.isPresent() ? running.get() : launch(config, noProxy, log));
@@ -103,8 +103,8 @@ public final class Containerd implements AutoCloseable {
   }
 
   /**
-   * What the running containerd was started with: its configuration file, which differs from today's if the data
-   * directory has been moved, and then the checksums of its {@link StartInputs}.
+   * Returns what the running containerd was started with: its configuration file, which differs from the current one if
+   * the data directory has been moved, and then the checksums of its {@link StartInputs}.
    */
   private static List<String> startRecord(ContainerdConfig config) throws IOException {
     var text = TextFile.textIfExists(Files.exists(oldStartFile(config)) ? oldStartFile(config) : startFile(config));
@@ -151,7 +151,7 @@ public final class Containerd implements AutoCloseable {
     }
   }
 
-  /** Whether this process may give others a better score with the out-of-memory killer than it has itself. */
+  /** Whether this process may lower the OOM score of other processes below its own. */
   private static boolean mayFavour() throws IOException {
     return Files.readAllLines(Path.of("/proc/self/status")).stream().filter(line -> line.startsWith("CapEff:"))
         .anyMatch(line -> (Long.parseUnsignedLong(line.substring(7).strip(), 16) >> CAP_SYS_RESOURCE & 1) == 1);
@@ -169,7 +169,7 @@ public final class Containerd implements AutoCloseable {
     }));
   }
 
-  /** A shortage, of memory for example, may be over in a moment; the end of the process triggers the next attempt. */
+  /** A failure may be transient. The old process stays dead, so {@link #restartOnExit} schedules a retry. */
   private void relaunch() {
     try {
       process = launch(config, noProxy, log.file());

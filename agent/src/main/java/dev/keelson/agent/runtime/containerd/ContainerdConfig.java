@@ -7,18 +7,18 @@ import java.util.TreeMap;
 /**
  * The configuration of containerd.
  *
- * @param root what outlives the machine's restarts: images, layers
- * @param state what does not, with the socket
- * @param networks where it finds the configuration of pods' networks
- * @param pauseImage of the process that holds a pod's namespaces
- * @param ociRuntime the program that makes containers, such as runc
- * @param hosts how it reaches registries
+ * @param root the directory for persistent data, such as images and layers
+ * @param state the directory for the socket and other data that a reboot deletes
+ * @param networks the directory of CNI configurations
+ * @param pauseImage the image of the process that holds a pod's namespaces
+ * @param ociRuntime the program that creates containers, such as runc
+ * @param hosts the settings for registries
  * @param plugins the directory of the CNI plugins
  * @param systemdCgroup whether systemd creates the cgroups of containers
  */
 public record ContainerdConfig(Path root, Path state, Path networks, String pauseImage, String ociRuntime,
     RegistryHosts hosts, Path plugins, boolean systemdCgroup, DropIns dropIns) {
-  /** With the standard directory of CNI plugins and the cgroupfs driver. */
+  /** Uses the standard directory of CNI plugins and the cgroupfs driver. */
   public ContainerdConfig(
       Path root, Path state, Path networks, String pauseImage, String ociRuntime, RegistryHosts hosts) {
     this(root, state, networks, pauseImage, ociRuntime, hosts, CniPlugins.STANDARD, false, DropIns.NONE);
@@ -34,7 +34,7 @@ public record ContainerdConfig(Path root, Path state, Path networks, String paus
   }
 
   /**
-   * Runs the installed containerd to check them.
+   * Adds drop-ins, and runs the installed containerd to check them.
    *
    * @throws IOException with one sentence that names the file with a mistake
    */
@@ -52,9 +52,9 @@ public record ContainerdConfig(Path root, Path state, Path networks, String paus
   }
 
   /**
-   * Its configuration file, in the form that 1.x and 2.x read.
+   * Returns the configuration file, in the form that both 1.x and 2.x read.
    *
-   * @param mayFavour whether processes may be made less likely to be killed than this one
+   * @param mayFavour whether containers may get a lower OOM score than this process
    */
   String toml(boolean mayFavour) {
     return dropIns.applyTo(base(mayFavour), systemdCgroup);
@@ -102,7 +102,7 @@ public record ContainerdConfig(Path root, Path state, Path networks, String paus
         + logins();
   }
 
-  /** containerd sends each to its own host only, also for the pause image, unless a pull brings credentials. */
+  /** containerd sends each login to its own host only, also for the pause image, unless a pull brings credentials. */
   private String logins() {
     var text = new StringBuilder();
     new TreeMap<>(hosts.registries().logins()).forEach((host, login) -> {
@@ -119,7 +119,7 @@ public record ContainerdConfig(Path root, Path state, Path networks, String paus
     return text.toString();
   }
 
-  /** A string of TOML. */
+  /** Quotes a TOML string. */
   static String quoted(Object text) {
     var quoted = new StringBuilder("\"");
     text.toString().chars().forEach(each -> quoted.append(each == '"' || each == '\\' ? "\\" + (char) each

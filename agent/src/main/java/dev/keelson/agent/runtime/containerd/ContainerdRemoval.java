@@ -22,8 +22,8 @@ import java.util.stream.Stream;
  * Removes the agent's own containerd with its shims and containers. It does not use containerd's API, so it also works
  * when containerd is broken. Directories that all instances of containerd share lose only the entries of this one.
  *
- * @param state as in {@link ContainerdConfig}
- * @param roots as in {@link ContainerdConfig}, of each data directory that may have been used
+ * @param state containerd's state directory
+ * @param roots containerd's root in each data directory that may have been used
  */
 public record ContainerdRemoval(Path state, List<Path> roots) {
   private static final String NAMESPACE = "k8s.io";
@@ -31,7 +31,7 @@ public record ContainerdRemoval(Path state, List<Path> roots) {
   private static final Path RUNC = Path.of("/run/containerd/runc", NAMESPACE);
   private static final Path NETWORK_NAMESPACES = Path.of("/run/netns");
   private static final Pattern RESOURCE = Pattern.compile("cni-[0-9a-f-]{36}|(?<=/)[0-9a-f]{64}(?=\")");
-  /** What containerd creates outside its own directories, children first. */
+  /** The directories that containerd creates outside its own directories, children first. */
   public static final List<Path> SHARED_DIRECTORIES = List.of(SHIM_SOCKETS, RUNC, Path.of("/run/containerd/runc"),
       Path.of("/run/containerd"), NETWORK_NAMESPACES, Path.of("/opt/containerd/bin"), Path.of("/opt/containerd/lib"),
       Path.of("/opt/containerd"));
@@ -41,12 +41,11 @@ public record ContainerdRemoval(Path state, List<Path> roots) {
     var configurations = roots.stream().map(root -> root.resolve("config.toml").toString()).toList();
     var daemons = MachineProcesses.find(words -> words.size() > 2 && words.getFirst().endsWith("containerd")
         && !Collections.disjoint(words, configurations));
-    // Its children are network plugins that are at work.
+    // Its children are network plugins that are still running.
     MachineProcesses.terminate(Stream.concat(daemons.stream(), daemons.stream().flatMap(ProcessHandle::children))
         .toList(), Duration.ZERO);
   }
 
-  /** The processes of all containers. */
   public List<ProcessHandle> containerProcesses() {
     return shims().stream().flatMap(ProcessHandle::descendants).toList();
   }
@@ -88,8 +87,8 @@ public record ContainerdRemoval(Path state, List<Path> roots) {
   }
 
   /**
-   * The ids of this containerd's containers, and the names of their network namespaces. Its database has both as plain
-   * text, also of sandboxes that never started.
+   * Returns the ids of this containerd's containers, and the names of their network namespaces. Its database has both
+   * as plain text, even for sandboxes that never started.
    */
   public Set<String> resources() throws IOException {
     var names = new TreeSet<String>();
@@ -108,7 +107,7 @@ public record ContainerdRemoval(Path state, List<Path> roots) {
     return names;
   }
 
-  /** The name of a shim's socket, as containerd derives it. */
+  /** Returns the name of a shim's socket, as containerd derives it. */
   private static String socketName(String text) {
     return Sha256.hex(text);
   }

@@ -14,12 +14,12 @@ import java.util.Map;
 /**
  * One file with an operator's additions to containerd's configuration.
  *
- * @param settings as {@link Toml#parse} returns them, without the version; never changed
+ * @param settings the result of {@link Toml#parse}, without the version; never changed
  */
 record DropIn(Path file, ObjectNode settings) {
   private static final String REGISTRIES = "configure registries in /etc/keelson/registries.yaml";
 
-  /** What the agent depends on, or what keeps the CRI plugin from loading, with the remedy. */
+  /** The keys that the agent depends on or that keep the CRI plugin from loading, each with a remedy. */
   private static final Map<List<String>, String> RESERVED = Map.of(
       List.of("root"), "use --data-dir",
       List.of("state"), "remove it",
@@ -84,7 +84,7 @@ record DropIn(Path file, ObjectNode settings) {
     table.valueStream().filter(JsonNode::isObject).forEach(child -> removeEmpty((ObjectNode) child));
   }
 
-  /** For a handler whose type is runc's shim. */
+  /** Refuses unknown options of a handler that uses runc's shim. */
   void checkRuncOptions(String handler) throws IOException {
     for (var option : Toml.at(settings, Toml.cri("containerd", "runtimes", handler, "options")).properties()) {
       if (!RUNC_OPTIONS.contains(option.getKey())) {

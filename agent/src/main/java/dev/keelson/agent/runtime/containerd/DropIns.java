@@ -61,7 +61,7 @@ public final class DropIns {
     return files.stream().map(DropIn::file).toList();
   }
 
-  /** Checks them against each other and against the installed containerd. */
+  /** Checks the drop-ins against each other and against the installed containerd. */
   void check(String base, ContainerdConfig config) throws IOException, InterruptedException {
     if (files.isEmpty()) {
       return;
@@ -109,7 +109,7 @@ public final class DropIns {
     return files.reversed().stream().filter(file -> file.has(key)).findFirst().orElse(files.getLast());
   }
 
-  /** The text of {@code base} with the drop-ins. */
+  /** Returns {@code base} merged with the drop-ins. */
   String applyTo(String base, boolean systemdCgroup) {
     if (files.isEmpty()) {
       return base;

@@ -8,14 +8,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** What containerd must reach without its HTTP proxy. CNI plugins inherit its variables, and some call the API. */
+/** The hosts that bypass containerd's HTTP proxy. CNI plugins inherit its variables, and some call the API. */
 public record NoProxy(List<String> hosts) {
   /** The host bits of the smallest Service range that has a tenth address. */
   private static final int BLOCK_BITS = 4;
 
   /**
-   * containerd starts also while no server responds, so the Service range is unknown. But the API has its first
-   * address and DNS by default its tenth, so they are in one block.
+   * Lists the node's addresses and the block around the DNS address. The Service range is unknown while no server
+   * responds, but the API has its first address and DNS by default its tenth, so both are in that block.
    *
    * @param dns the address of cluster DNS; empty for none
    */

@@ -30,13 +30,13 @@ public final class OldShims implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(OldShims.class);
   private static final Duration PERIOD = Duration.ofMinutes(5);
 
-  /** What a shim has after its sandbox was removed; most need a few milliseconds. */
+  /** The time for a shim to exit after its sandbox was removed; most need a few milliseconds. */
   private static final Duration ENDING = Duration.ofSeconds(10);
 
   /** A new sandbox is not listed until it is complete, which takes less than this. */
   private static final Duration AGE_MIN = Duration.ofMinutes(10);
 
-  /** More are found by their age. */
+  /** The shims of further sandboxes are found later, by their age. */
   private static final int REMOVED_MAX = 1_000;
 
   private final Path socket;
@@ -45,19 +45,19 @@ public final class OldShims implements AutoCloseable {
   private final Worker worker = Workers.SYSTEM.named("old shims").retryAfter(Duration.ZERO)
       .onFailure(failed -> LOG.error("Failed to check for leftover shims", failed)).build(this::run);
 
-  /** The ids of sandboxes that were removed since the last look. */
+  /** The ids of sandboxes that were removed since the last check. */
   private final BlockingQueue<String> removed = new ArrayBlockingQueue<>(REMOVED_MAX);
 
   /** The removed sandboxes whose shims are being given time to exit. */
   private final Set<String> exiting = new HashSet<>();
 
-  /** The pids of those that were asked to end, with the ids of their sandboxes. */
+  /** The shims that have been sent SIGTERM: the id of each one's sandbox, by pid. */
   private Map<Long, String> asked = Map.of();
 
-  /** What containerd has. */
+  /** Lists containerd's sandboxes. */
   @FunctionalInterface
   public interface Sandboxes {
-    /** The ids of all, also of those that have ended. */
+    /** Returns the ids of all sandboxes, including stopped ones. */
     Set<String> ids() throws IOException;
   }
 
@@ -67,18 +67,14 @@ public final class OldShims implements AutoCloseable {
     this.clock = clock;
   }
 
-  /**
-   * Begins to look for them.
-   *
-   * @param socket of the containerd whose shims are meant
-   */
+  /** Starts checking the shims of the containerd at {@code socket}. */
   public static OldShims start(Path socket, Sandboxes sandboxes, InstantSource clock) {
     var shims = new OldShims(socket, sandboxes, clock);
     shims.worker.start();
     return shims;
   }
 
-  /** Containerd has removed this sandbox, so its shim is about to end, however young it is. */
+  /** Reports that containerd has removed a sandbox, so that its shim must exit, however young it is. */
   public void removed(String id) {
     boolean _ = removed.offer(id);
   }
@@ -101,7 +97,7 @@ public final class OldShims implements AutoCloseable {
   }
 
   /**
-   * One that does not end when it is asked is killed the next time.
+   * Sends SIGTERM to leftover shims, and SIGKILL to those that have survived since the last check.
    *
    * @param gone sandboxes that are known to be removed
    */
@@ -124,7 +120,7 @@ public final class OldShims implements AutoCloseable {
     }
   }
 
-  /** Those that have no process to look after, with the ids of their sandboxes. */
+  /** Returns the shims that have no child processes, with the ids of their sandboxes. */
   private Map<ProcessHandle, String> idle(Set<String> gone) {
     var latest = clock.instant().minus(AGE_MIN);
     var idle = new HashMap<ProcessHandle, String>();
@@ -142,7 +138,7 @@ public final class OldShims implements AutoCloseable {
     return process.info().startInstant().filter(start -> !start.isAfter(latest)).isPresent();
   }
 
-  /** Of one of our containerd's shims: {@code containerd-shim-runc-v2 -namespace k8s.io -id ID -address SOCKET}. */
+  /** Parses the id from {@code containerd-shim-runc-v2 -namespace k8s.io -id ID -address SOCKET}, if it is ours. */
   private Optional<String> sandbox(long pid) {
     try {
       var words = List.of(Files.readString(Path.of("/proc", Long.toString(pid), "cmdline")).split("\0", -1));

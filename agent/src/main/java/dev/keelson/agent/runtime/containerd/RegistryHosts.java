@@ -16,22 +16,22 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * The {@code hosts.toml} files that tell containerd, for each registry, which hosts to ask and how to trust them. It
- * asks the registry itself when no mirror has an image.
+ * Writes the {@code hosts.toml} files that tell containerd, for each registry, which hosts to try and how to trust
+ * them. containerd falls back to the registry itself when no mirror has an image.
  *
- * @param mirror is asked first, whatever registry an image names
+ * @param mirror a mirror that is tried first for every registry
  */
 public record RegistryHosts(Optional<String> mirror, Registries registries) {
   private static final String FILE = "hosts.toml";
   private static final String ALL_OTHERS = "_default";
-  /** Files without it are an administrator's, and stay. */
+  /** Files without this line are an administrator's, and stay. */
   private static final String MARK = "# Written by keelson agent at each start.\n";
 
   boolean isConfigured() {
     return mirror.isPresent() || !registries.equals(Registries.NONE);
   }
 
-  /** By the name of its directory. */
+  /** Returns the text of each file, by the name of its directory. */
   Map<String, String> files() {
     var files = new TreeMap<String, String>();
     Stream.of(Stream.of(Registries.ANY), registries.mirrors().keySet().stream(), registries.tls().keySet().stream(),
@@ -67,7 +67,7 @@ public record RegistryHosts(Optional<String> mirror, Registries registries) {
         + (overridePath ? "  override_path = true\n" : "") + access(host, table + ".header");
   }
 
-  /** Other logins than bearer tokens are in containerd's main configuration. */
+  /** Logins other than bearer tokens are in containerd's main configuration. */
   private String access(String host, String headerTable) {
     var text = new StringBuilder();
     registries.tlsOf(host).ifPresent(tls -> {

@@ -16,10 +16,10 @@ import java.util.UUID;
 import java.util.stream.Stream;
 
 /**
- * What containerd reads only when it starts, apart from its configuration.
+ * The inputs that containerd reads only when it starts, apart from its configuration.
  *
- * @param root of the file system
- * @param variables of the agent, which containerd inherits
+ * @param root the root of the file system
+ * @param variables the agent's environment, which containerd inherits
  */
 record StartInputs(Path root, Map<String, String> variables) {
   static final StartInputs HERE = new StartInputs(Path.of("/"), System.getenv());
@@ -31,7 +31,7 @@ record StartInputs(Path root, Map<String, String> variables) {
   /** Where Go programs look for the machine's CAs. */
   private static final List<String> CA_DIRECTORIES = List.of("etc/ssl", "etc/ssl/certs", "etc/pki/tls/certs");
 
-  /** One line for each kind of input: its name, a colon and a checksum. */
+  /** Returns one line for each kind of input: its name, a colon and a checksum. */
   List<String> checksums(String ociRuntime) throws IOException {
     var inherited = new TreeMap<>(variables);
     inherited.keySet().removeIf(name -> OF_ONE_START.contains(name) || name.startsWith("KEELSON_"));
@@ -42,7 +42,7 @@ record StartInputs(Path root, Map<String, String> variables) {
         line("CAs", versions(authorities())), line("limits", Files.readString(root.resolve("proc/self/limits"))));
   }
 
-  /** The names of the inputs whose checksums differ. */
+  /** Returns the names of the inputs whose checksums differ. */
   static List<String> changes(List<String> before, List<String> now) {
     return now.stream().filter(line -> !before.contains(line)).map(line -> line.substring(0, line.indexOf(':')))
         .toList();
@@ -61,7 +61,7 @@ record StartInputs(Path root, Map<String, String> variables) {
     return files.stream().filter(Files::isRegularFile).toList();
   }
 
-  /** A package keeps the time of its files, so the inode counts too. */
+  /** A package upgrade may preserve a file's modification time, so the inode counts too. */
   private static String versions(List<Path> files) throws IOException {
     var text = new StringBuilder();
     for (var file : files) {

@@ -82,7 +82,7 @@ final class Toml {
     return cri;
   }
 
-  /** One setting on each line. */
+  /** Writes one setting on each line. */
   static String text(ObjectNode tree) {
     try {
       return MAPPER.writeValueAsString(tree);
@@ -102,7 +102,7 @@ final class Toml {
     }
   }
 
-  /** The paths of all values that are not tables. */
+  /** Returns the paths of all values that are not tables. */
   static Stream<List<String>> keys(JsonNode tree) {
     return !tree.isObject() ? Stream.of(List.of()) : tree.propertyStream().flatMap(entry ->
         keys(entry.getValue()).map(rest -> Stream.concat(Stream.of(entry.getKey()), rest.stream()).toList()));
@@ -112,12 +112,12 @@ final class Toml {
     return key.isEmpty() ? tree : at(tree.path(key.getFirst()), key.subList(1, key.size()));
   }
 
-  /** A key below the CRI plugin's section. */
+  /** Returns a key below the CRI plugin's section. */
   static List<String> cri(String... key) {
     return Stream.concat(Stream.of("plugins", CRI), Stream.of(key)).toList();
   }
 
-  /** For messages: without the CRI plugin's name, which differs between the versions. */
+  /** Formats a key for messages, without the CRI plugin's name, which differs between the versions. */
   static String name(List<String> key) {
     return key.stream().skip(key.size() > 2 && key.get(1).equals(CRI) ? 2 : 0)
         .map(part -> part.contains(".") ? ContainerdConfig.quoted(part) : part).collect(Collectors.joining("."));

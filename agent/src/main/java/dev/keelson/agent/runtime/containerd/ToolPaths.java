@@ -11,9 +11,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Lets crictl find the runtime. A configuration that another program or the operator has created is left alone.
+ * Writes {@code /etc/crictl.yaml}, so that crictl finds the runtime. A configuration that another program or the
+ * operator has created is left alone.
  *
- * @param root of the file system
+ * @param root the root of the file system
  */
 public record ToolPaths(Path root) {
   public static final ToolPaths HERE = new ToolPaths(Path.of("/"));

@@ -1,8 +1,9 @@
 /**
  * Runs our own containerd: writes its configuration, starts it, and restarts it when it exits.
  *
- * <p>Enter at {@link dev.keelson.agent.runtime.containerd.Containerd}. Containers survive a restart of containerd,
- * because each has a shim.
+ * <p>Start at {@link dev.keelson.agent.runtime.containerd.Containerd}. Containers survive a restart of containerd,
+ * because each has a shim. The worker "containerd" supervises the process, and the worker "old shims" kills leftover
+ * shims.
  *
  * <p>Must not know: pods, and what is sent over containerd's socket.
  */

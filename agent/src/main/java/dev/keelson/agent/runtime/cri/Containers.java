@@ -28,12 +28,12 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 
-/** Requests about containers. */
+/** The CRI calls for containers. Thread-safe; calls block. */
 public final class Containers {
-  /** Beyond the time that a container or a command has itself. */
+  /** Added to a grace period or a command's timeout, to get the deadline of the call. */
   private static final Duration SLACK = Duration.ofMinutes(1);
 
-  /** Of a command that may take as long as it likes. */
+  /** The deadline for a command without a timeout. */
   private static final Duration ENDLESS = Duration.ofDays(365);
 
   private final Cri cri;
@@ -42,7 +42,7 @@ public final class Containers {
     this.cri = cri;
   }
 
-  /** Returns its id; it does not run yet. */
+  /** Creates a container without starting it, and returns its id. */
   public String create(String sandboxId, ContainerConfig config, PodSandboxConfig sandbox) throws CriFailure {
     var request = CreateContainerRequest.newBuilder()
         .setPodSandboxId(sandboxId).setConfig(config).setSandboxConfig(sandbox).build();
@@ -54,19 +54,19 @@ public final class Containers {
     cri.callThrottled(RuntimeServiceGrpc.getStartContainerMethod(), request, Cri.USUAL);
   }
 
-  /** Changes its limits while it runs. May be called again. */
+  /** Changes the limits of a running container. Idempotent. */
   public void update(String id, LinuxContainerResources resources) throws CriFailure {
     var request = UpdateContainerResourcesRequest.newBuilder().setContainerId(id).setLinux(resources).build();
     cri.callThrottled(RuntimeServiceGrpc.getUpdateContainerResourcesMethod(), request, Cri.USUAL);
   }
 
-  /** Asks it to stop, kills it after {@code grace}, and returns when it has ended. May be called again. */
+  /** Stops a container, kills it after {@code grace}, and returns when it has exited. Idempotent. */
   public void stop(String id, Duration grace) throws CriFailure {
     var request = StopContainerRequest.newBuilder().setContainerId(id).setTimeout(grace.toSeconds()).build();
     cri.call(RuntimeServiceGrpc.getStopContainerMethod(), request, grace.plus(SLACK));
   }
 
-  /** May be called again. */
+  /** Idempotent. */
   public void remove(String id) throws CriFailure {
     cri.call(
         RuntimeServiceGrpc.getRemoveContainerMethod(), RemoveContainerRequest.newBuilder().setContainerId(id).build());
@@ -76,33 +76,32 @@ public final class Containers {
     return inspect(id, false).getStatus();
   }
 
-  /** With {@code verbose}, includes the runtime's own details, such as the process ID and the OCI specification */
+  /** With {@code verbose}, includes the runtime's own details, such as the process ID and the OCI specification. */
   public ContainerStatusResponse inspect(String id, boolean verbose) throws CriFailure {
     var request = ContainerStatusRequest.newBuilder().setContainerId(id).setVerbose(verbose).build();
     return cri.call(RuntimeServiceGrpc.getContainerStatusMethod(), request);
   }
 
-  /** All that there are, also those that have ended. */
+  /** Lists all containers, including exited ones. */
   public List<Container> list() throws CriFailure {
     return cri.call(RuntimeServiceGrpc.getListContainersMethod(), ListContainersRequest.getDefaultInstance())
         .getContainersList();
   }
 
-  /** Only those in this state. */
   public List<Container> list(ContainerState state) throws CriFailure {
     var filter = ContainerFilter.newBuilder().setState(ContainerStateValue.newBuilder().setState(state));
     var request = ListContainersRequest.newBuilder().setFilter(filter).build();
     return cri.call(RuntimeServiceGrpc.getListContainersMethod(), request).getContainersList();
   }
 
-  /** What each uses that runs, or has not been removed. */
+  /** Returns the resource usage of all containers. */
   public List<ContainerStats> stats() throws CriFailure {
     return cri.call(RuntimeServiceGrpc.getListContainerStatsMethod(), ListContainerStatsRequest.getDefaultInstance())
         .getStatsList();
   }
 
   /**
-   * Runs a command in a container and waits for its end. Fails with DEADLINE_EXCEEDED after {@code limit}; zero is
+   * Runs a command in a container and waits until it exits. Fails with DEADLINE_EXCEEDED after {@code limit}; zero is
    * unlimited.
    */
   public ExecSyncResponse run(String id, List<String> command, Duration limit) throws CriFailure {
@@ -111,17 +110,17 @@ public final class Containers {
     return cri.call(RuntimeServiceGrpc.getExecSyncMethod(), request, limit.isZero() ? ENDLESS : limit.plus(SLACK));
   }
 
-  /** Where the runtime lets speak to a command, once it is called there. */
+  /** Returns the URL of the runtime's streaming server for an exec. The command starts when a client connects. */
   public URI exec(ExecRequest request) throws CriFailure {
     return URI.create(cri.call(RuntimeServiceGrpc.getExecMethod(), request).getUrl());
   }
 
-  /** Where the runtime lets speak to the container's own process. */
+  /** Returns the URL of the runtime's streaming server for attaching to the container's main process. */
   public URI attach(AttachRequest request) throws CriFailure {
     return URI.create(cri.call(RuntimeServiceGrpc.getAttachMethod(), request).getUrl());
   }
 
-  /** Its log file was renamed: makes the runtime write to a new file. */
+  /** Makes the runtime open a new log file, after the old one was renamed. */
   public void reopenLog(String id) throws CriFailure {
     var request = ReopenContainerLogRequest.newBuilder().setContainerId(id).build();
     cri.call(RuntimeServiceGrpc.getReopenContainerLogMethod(), request);

@@ -21,21 +21,21 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** A connection to a container runtime, which is opened again when it is lost. */
+/** A connection to a container runtime, which is opened again when it is lost. Thread-safe. */
 public final class Cri implements AutoCloseable {
-  /** As kubelet's runtime-request-timeout; what takes longer by its nature has a time of its own. */
+  /** The default deadline, like kubelet's runtime-request-timeout. */
   static final Duration USUAL = Duration.ofMinutes(2);
 
-  /** Lists of all containers of a full node, and the output of commands. */
+  /** Large enough for the container list of a full node, and for the output of commands. */
   private static final int ANSWER_BYTES_MAX = 16 << 20;
 
   /**
-   * How much may be made or taken down at a time. Each piece starts half a dozen programs: a hundred pods at once kept
-   * two cores so busy that calls ran out of time.
+   * The limit of concurrent throttled calls. Each starts half a dozen programs: a hundred pods at once kept two cores
+   * so busy that calls timed out.
    */
   private static final int MAKING_MAX = Math.max(4, 2 * Runtime.getRuntime().availableProcessors());
 
-  /** A call that takes longer is stuck, and no longer counts: a few such pods would hold up all others. */
+  /** A call that takes longer is stuck, and releases its permit: otherwise a few such pods would hold up all others. */
   private static final Duration TURN_MAX = Duration.ofSeconds(20);
 
   private final Semaphore making = new Semaphore(MAKING_MAX, true);
@@ -84,7 +84,9 @@ public final class Cri implements AutoCloseable {
     return call(RuntimeServiceGrpc.getStatusMethod(), StatusRequest.getDefaultInstance());
   }
 
-  /** The status with the runtime's own details in {@code info}; containerd has its configuration there, as JSON. */
+  /**
+   * Returns the status with the runtime's own details in {@code info}; containerd has its configuration there, as JSON.
+   */
   public StatusResponse verboseStatus() throws CriFailure {
     return call(RuntimeServiceGrpc.getStatusMethod(), StatusRequest.newBuilder().setVerbose(true).build());
   }
@@ -114,7 +116,7 @@ public final class Cri implements AutoCloseable {
     }
   }
 
-  /** For what makes the machine work: few of these run at once, and waiting does not count as their time. */
+  /** Runs an expensive call once it has a permit. The wait does not count towards its deadline. */
   <Q, A> A callThrottled(MethodDescriptor<Q, A> method, Q request, Duration limit) throws CriFailure {
     making.acquireUninterruptibly();
     return callInTurn(method, request, limit);

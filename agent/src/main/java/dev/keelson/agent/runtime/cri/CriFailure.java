@@ -23,12 +23,12 @@ public final class CriFailure extends Exception {
     return description == null ? status.getCode().toString() : description;
   }
 
-  /** The message for users. */
+  /** Returns the message for users. */
   public String text() {
     return String.valueOf(getMessage());
   }
 
-  /** The message with its gRPC code, as kubelet reports it for images and sandboxes: users search for it. */
+  /** Returns the message with its gRPC code, as kubelet reports it for images and sandboxes: users search for it. */
   public String textWithCode() {
     return GoRpcError.text(code.name(), text());
   }

@@ -19,11 +19,11 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Requests about images. */
+/** The CRI calls for images. Thread-safe; calls block. */
 public final class Images {
   private static final Logger LOG = LoggerFactory.getLogger(Images.class);
 
-  /** A large image over a slow line; the runtime itself gives up when nothing comes. */
+  /** Enough for a large image over a slow link. The runtime itself aborts a pull that makes no progress. */
   private static final Duration PULLING = Duration.ofHours(1);
 
   private final Cri cri;
@@ -32,19 +32,19 @@ public final class Images {
     this.cri = cri;
   }
 
-  /** Empty when it is not here. */
+  /** Returns empty if the image is not on the node. */
   public Optional<Image> find(String name) throws CriFailure {
     var answer = inspect(name, false);
     return answer.hasImage() ? Optional.of(answer.getImage()) : Optional.empty();
   }
 
-  /** With {@code verbose}, includes the runtime's own details, such as the image's configuration */
+  /** With {@code verbose}, includes the runtime's own details, such as the image's configuration. */
   public ImageStatusResponse inspect(String name, boolean verbose) throws CriFailure {
     var request = ImageStatusRequest.newBuilder().setImage(spec(name)).setVerbose(verbose).build();
     return cri.call(ImageServiceGrpc.getImageStatusMethod(), request);
   }
 
-  /** Fetches it; what is here already is not fetched again. */
+  /** Pulls an image. Layers that are present are not downloaded again. */
   public void pull(String name, Optional<AuthConfig> credentials) throws CriFailure {
     var request = PullImageRequest.newBuilder().setImage(spec(name));
     credentials.ifPresent(request::setAuth);
@@ -71,14 +71,14 @@ public final class Images {
     return cri.call(ImageServiceGrpc.getListImagesMethod(), ListImagesRequest.getDefaultInstance()).getImagesList();
   }
 
-  /** A directory on the file system of the images, as the runtime sees it; empty if it names none. */
+  /** Returns a directory on the file system of the images, as the runtime sees it; empty if it names none. */
   public Optional<Path> directory() throws CriFailure {
     return cri.call(ImageServiceGrpc.getImageFsInfoMethod(), ImageFsInfoRequest.getDefaultInstance())
         .getImageFilesystemsList().stream().map(usage -> usage.getFsId().getMountpoint())
         .filter(path -> !path.isEmpty()).map(Path::of).findFirst();
   }
 
-  /** May be called again. */
+  /** Idempotent. */
   public void remove(String name) throws CriFailure {
     cri.call(ImageServiceGrpc.getRemoveImageMethod(), RemoveImageRequest.newBuilder().setImage(spec(name)).build());
   }

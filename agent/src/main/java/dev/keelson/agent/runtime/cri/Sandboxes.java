@@ -19,9 +19,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** Requests about pod sandboxes: the namespaces and network of a pod. */
+/** The CRI calls for pod sandboxes, which hold a pod's namespaces and network. Thread-safe; calls block. */
 public final class Sandboxes {
-  /** Network plugins run meanwhile, and the image of its own process may have to be fetched. */
+  /** Long enough for the CNI plugins and for a pull of the pause image. */
   private static final Duration MAKING = Duration.ofMinutes(4);
 
   private final Cri cri;
@@ -32,11 +32,7 @@ public final class Sandboxes {
     this.removals = removals;
   }
 
-  /**
-   * Returns its id.
-   *
-   * @param handler one of the ways to run containers that the runtime is configured for; empty for the usual one
-   */
+  /** Creates and starts a sandbox, and returns its id. An empty {@code handler} selects the default runtime. */
   public String run(PodSandboxConfig config, String handler) throws CriFailure {
     var request = RunPodSandboxRequest.newBuilder().setConfig(config).setRuntimeHandler(handler).build();
     return cri.callAfterOthers(RuntimeServiceGrpc.getRunPodSandboxMethod(), request, MAKING).getPodSandboxId();
@@ -46,26 +42,26 @@ public final class Sandboxes {
     return inspect(id, false).getStatus();
   }
 
-  /** With {@code verbose}, includes the runtime's own details, such as the process ID and the result of CNI */
+  /** With {@code verbose}, includes the runtime's own details, such as the process ID and the result of CNI. */
   public PodSandboxStatusResponse inspect(String id, boolean verbose) throws CriFailure {
     var request = PodSandboxStatusRequest.newBuilder().setPodSandboxId(id).setVerbose(verbose).build();
     return cri.call(RuntimeServiceGrpc.getPodSandboxStatusMethod(), request);
   }
 
-  /** Kills what still runs in it, and gives its network back. May be called again. */
+  /** Kills the sandbox's containers, and releases its network. Idempotent. */
   public void stop(String id) throws CriFailure {
     var request = StopPodSandboxRequest.newBuilder().setPodSandboxId(id).build();
     cri.callThrottled(RuntimeServiceGrpc.getStopPodSandboxMethod(), request, MAKING);
   }
 
-  /** Removes it with all of its containers, also if they run. May be called again. */
+  /** Removes the sandbox with all its containers, even running ones. Idempotent. */
   public void remove(String id) throws CriFailure {
     var request = RemovePodSandboxRequest.newBuilder().setPodSandboxId(id).build();
     cri.callThrottled(RuntimeServiceGrpc.getRemovePodSandboxMethod(), request, MAKING);
     removals.accept(id);
   }
 
-  /** Succeeds also if the sandbox no longer exists. */
+  /** Succeeds even if the sandbox no longer exists. */
   public void stopAndRemove(String id) throws CriFailure {
     try {
       stop(id);
@@ -82,12 +78,10 @@ public final class Sandboxes {
         .getItemsList();
   }
 
-  /** Only those in this state. */
   public List<PodSandbox> list(PodSandboxState state) throws CriFailure {
     return list(PodSandboxFilter.newBuilder().setState(PodSandboxStateValue.newBuilder().setState(state)));
   }
 
-  /** Only those with this label. */
   public List<PodSandbox> list(String label, String value) throws CriFailure {
     return list(PodSandboxFilter.newBuilder().putLabelSelector(label, value));
   }
@@ -97,7 +91,7 @@ public final class Sandboxes {
     return cri.call(RuntimeServiceGrpc.getListPodSandboxMethod(), request).getItemsList();
   }
 
-  /** Where the runtime speaks to the pod's ports. */
+  /** Returns the URL of the runtime's streaming server for forwarding these ports. */
   public URI portForward(String id, List<Integer> ports) throws CriFailure {
     var request = PortForwardRequest.newBuilder().setPodSandboxId(id).addAllPort(ports).build();
     return URI.create(cri.call(RuntimeServiceGrpc.getPortForwardMethod(), request).getUrl());

@@ -9,7 +9,6 @@ import org.slf4j.LoggerFactory;
 final class Cleanup {
   private static final Logger LOG = LoggerFactory.getLogger(Cleanup.class);
 
-  /** What can fail for one item and still be done for the next. */
   interface Step<T> {
     void run(T item) throws IOException;
   }

@@ -13,9 +13,9 @@ final class DeadContainers {
   private record Place(String podUid, String name) {}
 
   /**
-   * All but the newest of each: its logs are what {@code kubectl logs --previous} shows.
+   * Selects all exited containers but the newest of each name, whose log {@code kubectl logs --previous} shows.
    *
-   * @param podUids of the pods that are this node's; of others nothing is kept
+   * @param podUids the pods of this node; no container of another pod is kept
    */
   static List<KeptContainer> superfluous(List<KeptContainer> containers, Set<String> podUids) {
     var seen = new HashSet<Place>();

@@ -11,9 +11,9 @@ final class DeadSandboxes {
   private DeadSandboxes() {}
 
   /**
-   * All but the newest of each pod, which may be under construction.
+   * Selects all stopped sandboxes but each pod's newest, which may still be being created.
    *
-   * @param podUids of the pods of this node; of others nothing is kept
+   * @param podUids the pods of this node; no stopped sandbox of another pod is kept
    */
   static List<KeptSandbox> superfluous(List<KeptSandbox> sandboxes, Set<String> podUids) {
     var seen = new HashSet<String>();

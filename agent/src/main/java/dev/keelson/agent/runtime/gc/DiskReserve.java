@@ -6,17 +6,17 @@ import java.nio.file.Path;
 import java.util.SplittableRandom;
 
 /**
- * Files that keep some disk space for when there is none left. A container runtime has to write down that a container
- * has ended. If it cannot, the pod that fills the disk never ends, and its files stay.
+ * Reserves disk space in files, and deletes them when the disk is full. The container runtime needs space to record a
+ * container's exit; without it, the pod that fills the disk never terminates, and its files stay.
  */
 final class DiskReserve {
-  /** What is given back at once. Less than one megabyte is enough for the runtime. */
+  /** The space that is released at once. Less than one megabyte is enough for the runtime. */
   static final int PIECE_BYTES = 4 << 20;
 
-  /** Given back one by one, because containers that still write may take the first ones. */
+  /** Released one by one, because containers that still write may use up the first ones. */
   static final int PIECES = 4;
 
-  /** With less, the reserve itself would add to a shortage. */
+  /** With less free space, the reserve itself would add to a shortage. */
   static final long REFILL_BYTES_MIN = 256L << 20;
 
   private final Path directory;
@@ -27,9 +27,9 @@ final class DiskReserve {
   }
 
   /**
-   * Gives back one piece if the disk is full, or fills the reserve if there is enough space.
+   * Releases one piece if the disk is full, or fills the reserve if there is enough space.
    *
-   * @param freeBytes also those that only root may use, as runtimes run as root
+   * @param freeBytes includes the space reserved for root, because runtimes run as root
    */
   void adjust(long freeBytes) throws IOException {
     if (freeBytes < PIECE_BYTES) {

@@ -19,8 +19,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs the cleanup tasks: each one lists what the runtime has, and removes what is no longer needed. One task at a
- * time.
+ * Runs the cleanup tasks: each one lists what the runtime has, and removes what is no longer needed. Thread-safe: a
+ * lock lets one task run at a time.
  */
 final class GarbageCollection {
   private static final Logger LOG = LoggerFactory.getLogger(GarbageCollection.class);
@@ -111,7 +111,7 @@ final class GarbageCollection {
   }
 
   private void removeSandboxes() throws IOException {
-    var sandboxes = runtimeContents.sandboxes(); // first, so that a new pod's is not taken for an orphan
+    var sandboxes = runtimeContents.sandboxes(); // first, so that a new pod's sandbox is not taken for an orphan
     Cleanup.each(DeadSandboxes.superfluous(sandboxes, podUids.get()), "remove a sandbox",
         sandbox -> runtimeContents.removeSandbox(sandbox.id()));
   }

@@ -3,9 +3,9 @@ package dev.keelson.agent.runtime.gc;
 import java.nio.file.Path;
 
 /**
- * How much a node keeps.
+ * The limits for the logs and images that a node keeps.
  *
- * @param logs where each pod has a directory of logs
+ * @param logs the parent of the pods' log directories
  * @param reserve a directory for {@link DiskReserve}, on the disk of the container runtime
  */
 public record GarbageCollectionSettings(

@@ -27,7 +27,7 @@ public final class GarbageCollector implements AutoCloseable {
   /**
    * Starts the collection.
    *
-   * @param podUids of all pods of this node. The list must be complete, because everything else is removed
+   * @param podUids supplies all pods of this node. The list must be complete, because everything else is removed
    * @param logDisk present if the logs have a file system of their own
    */
   public static GarbageCollector start(RuntimeContents runtimeContents, PodCgroups cgroups, Gauge gauge,
@@ -35,7 +35,8 @@ public final class GarbageCollector implements AutoCloseable {
       InstantSource clock) {
     var collector = new GarbageCollector(
         new GarbageCollection(runtimeContents, cgroups, gauge, podUids, settings, logDisk, clock));
-    // Two tasks run at once: the first learns which images are new, and the first pod may fill the disk.
+    // Two tasks run immediately: IMAGES learns which images are old, and RESERVE because the first pod may fill the
+    // disk.
     var urgent = List.of(CleanupTask.IMAGES, CleanupTask.RESERVE);
     urgent.forEach(task -> collector.schedule(task, Duration.ZERO));
     for (var task : CleanupTask.values()) {

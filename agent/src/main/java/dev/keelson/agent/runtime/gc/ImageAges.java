@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Remembers when each image was first seen and last used. Used by one thread at a time. */
+/** Remembers when each image was first seen and last used. Guarded by the lock of {@link GarbageCollection}. */
 final class ImageAges {
   private final Map<String, Age> ages = new HashMap<>();
   private final ImageLifetime lifetime;
@@ -24,18 +24,14 @@ final class ImageAges {
     used.forEach(id -> ages.compute(id, (_, age) -> new Age(age == null ? now : age.found(), now)));
   }
 
-  /** Those that have been unused for longer than the maximum age. All must have been noted. */
+  /** Returns the images that have been unused for longer than the maximum age. Call {@link #note} first. */
   List<KeptImage> expired(List<KeptImage> images, Set<String> used, Instant now) {
     var limit = now.minus(lifetime.max());
     return lifetime.max().isZero() ? List.of() : images.stream().filter(image -> !image.pinned()
         && !used.contains(image.id()) && found(image).isBefore(limit) && used(image).isBefore(limit)).toList();
   }
 
-  /**
-   * Notes what is here.
-   *
-   * @param used ids of images that containers have, also those that have ended
-   */
+  /** Records the present images. {@code used} has the ids of the images of all containers, even exited ones. */
   void note(List<KeptImage> images, Set<String> used, Instant now) {
     ages.keySet().retainAll(images.stream().map(KeptImage::id).toList());
     for (var image : images) {
@@ -44,7 +40,7 @@ final class ImageAges {
     }
   }
 
-  /** Those that may go, the longest unused first, until they free so many bytes. All must have been noted. */
+  /** Selects unused images, the longest unused first, to free {@code bytesToFree}. Call {@link #note} first. */
   List<KeptImage> unneeded(List<KeptImage> images, Set<String> used, long bytesToFree, Instant now) {
     var chosen = new ArrayList<KeptImage>();
     long freed = 0;

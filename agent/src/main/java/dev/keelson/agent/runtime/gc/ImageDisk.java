@@ -18,7 +18,7 @@ public record ImageDisk(int high, int low) {
     }
   }
 
-  /** 0 if there is enough space. As in kubelet, a threshold of 100 turns the collection off. */
+  /** Returns 0 if there is enough space. As in kubelet, a threshold of 100 turns the collection off. */
   long bytesToFree(Capacity disk) {
     boolean full = high < ALL && disk.capacity() > 0 && ALL - disk.available() * ALL / disk.capacity() >= high;
     return full ? Math.max(0, disk.capacity() / ALL * (ALL - low) - disk.available()) : 0;

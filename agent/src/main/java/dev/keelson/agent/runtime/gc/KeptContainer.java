@@ -7,9 +7,8 @@ import java.util.Set;
 /**
  * A container in the container runtime.
  *
- * @param name as its pod has it
- * @param imageIds of its own image and of those that it mounts, as {@link KeptImage#id}
- * @param log where it writes to, or wrote
+ * @param name the container's name in its pod
+ * @param imageIds the {@link KeptImage#id} of its own image and of the images that it mounts
  */
 public record KeptContainer(
     String id, String podUid, String name, boolean running, Instant createdAt, Set<String> imageIds, Path log) {}

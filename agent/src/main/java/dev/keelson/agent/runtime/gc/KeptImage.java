@@ -5,7 +5,7 @@ import java.util.List;
 /**
  * An image in the container runtime.
  *
- * @param pinned whether it must stay, such as the one of sandboxes
+ * @param pinned whether it must stay, like the pause image
  */
 public record KeptImage(String id, List<String> names, long sizeBytes, boolean pinned) {
   public KeptImage {

@@ -13,8 +13,9 @@ import java.util.function.LongUnaryOperator;
 import java.util.regex.Pattern;
 
 /**
- * Watches the file system of pods' logs where it is not that of the agent's data. Evicting pods would not help there:
- * their logs stay until they are deleted, and other programs may have filled it. Used by one thread at a time.
+ * Watches the file system of pods' logs if that is not the agent's data disk. Evicting pods would not help there: their
+ * logs stay until they are deleted, and other programs may have filled it. Only the worker "garbage collector" calls
+ * it.
  */
 public final class LogDisk {
   private static final Pattern ROTATED = Pattern.compile("\\d+\\.log\\.\\d{8}-\\d{6}");
@@ -33,8 +34,8 @@ public final class LogDisk {
   /**
    * Measures nothing yet.
    *
-   * @param threshold the bytes that must stay free of a file system of the given size
-   * @param listener gets a message when the file system has become full, and nothing when it no longer is
+   * @param threshold the bytes that must stay free on a file system of the given size
+   * @param listener receives a message when the file system has become full, and empty when it no longer is
    */
   public LogDisk(Path logs, Measure measure, LongUnaryOperator threshold, Consumer<Optional<String>> listener) {
     this.logs = logs;

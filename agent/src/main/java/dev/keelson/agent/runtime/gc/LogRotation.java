@@ -11,11 +11,11 @@ import java.util.Collections;
 import java.util.List;
 
 /**
- * Rotates the logs of containers: a long log is renamed, the runtime opens a new one, and the oldest are deleted.
- * Whoever reads a renamed log can read it to the end.
+ * Rotates the logs of containers: a long log is renamed, the runtime opens a new one, and the oldest are deleted. An
+ * open reader can still read a renamed log to its end.
  *
- * @param bytesMax of one file
- * @param filesMax of one container, with the one that is written
+ * @param bytesMax the size at which a file is rotated
+ * @param filesMax the number of files per container, including the current one
  */
 public record LogRotation(long bytesMax, int filesMax) {
   private static final DateTimeFormatter SUFFIX =
@@ -48,13 +48,13 @@ public record LogRotation(long bytesMax, int filesMax) {
     try {
       runtimeContents.reopenLog(container.id());
     } catch (IOException refused) {
-      // Otherwise it would keep writing to the renamed file, which is deleted later.
+      // Otherwise the runtime would keep writing to the renamed file, which is deleted later.
       Files.move(renamed, log);
       throw refused;
     }
   }
 
-  /** The rotated files, oldest first; their names sort by time. */
+  /** Lists the rotated files, oldest first; their names sort by time. */
   private static List<Path> older(Path log) throws IOException {
     var found = new ArrayList<Path>();
     var directory = log.getParent();

@@ -6,8 +6,8 @@ import java.util.HashSet;
 import java.util.Set;
 
 /**
- * Removes control groups of deleted pods. Usually they are removed with the pod, but that fails while its last process
- * is still exiting. Used by one thread at a time.
+ * Removes the cgroups of deleted pods. Usually they are removed with the pod, but that fails while its last process is
+ * still exiting. Guarded by the lock of {@link GarbageCollection}.
  */
 final class OldGroups {
   private final PodCgroups cgroups;
@@ -22,10 +22,10 @@ final class OldGroups {
   }
 
   /**
-   * Removes those that were of no pod the last time either: others may be about to go by themselves.
+   * Removes the cgroups that had no pod in the previous call either; newer orphans may be about to disappear anyway.
    *
-   * @param found the pods that had a group before {@code known} was asked for
-   * @param known the pods that are this node's
+   * @param found the pods that had a cgroup before {@code known} was read
+   * @param known the pods of this node
    */
   void remove(Set<String> found, Set<String> known) {
     var unknown = new HashSet<>(found);

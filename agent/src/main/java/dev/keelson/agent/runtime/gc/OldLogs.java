@@ -16,7 +16,7 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 
 /**
- * Chooses the logs that nobody can request any more. {@code kubectl logs} shows the newest run of a container, and with
+ * Removes the logs that nobody can request any more. {@code kubectl logs} shows the newest run of a container, and with
  * {@code --previous} the one before. A log is named after the number of the run, followed by a time when it was
  * rotated.
  */
@@ -26,14 +26,13 @@ final class OldLogs {
   private OldLogs() {}
 
   /**
-   * Removes them.
+   * Removes the logs of old runs and of deleted pods.
    *
-   * @param logs with a directory for each pod, whose name ends with its uid
-   * @param podUids of the pods that are this node's; of others nothing is kept. Asked after a look at what there is, so
-   *     that a pod that comes meanwhile keeps its logs
+   * @param logs contains a directory for each pod, whose name ends with its uid
+   * @param podUids supplies the pods of this node. It is called after the listing, so that a new pod keeps its logs
    */
   static void remove(Path logs, Supplier<Set<String>> podUids) throws IOException {
-    var pods = entries(logs.resolve(".")); // that one may be a link
+    var pods = entries(logs.resolve(".")); // the directory itself may be a symlink
     var uids = podUids.get();
     Cleanup.each(pods, "remove old logs", pod -> {
       var name = pod.getFileName().toString();
@@ -55,13 +54,13 @@ final class OldLogs {
       try (var entries = Files.newDirectoryStream(directory)) {
         entries.forEach(found::add);
       } catch (NoSuchFileException | DirectoryIteratorException removed) {
-        // The pod has gone in this moment, and its logs with it.
+        // The pod has just been deleted, together with its logs.
       }
     }
     return found;
   }
 
-  /** Of the files of one container. */
+  /** Selects the files of old runs among those of one container. */
   static List<Path> superfluous(Collection<Path> files) {
     var byAttempt = new TreeMap<Integer, List<Path>>(Comparator.reverseOrder());
     for (var file : files) {

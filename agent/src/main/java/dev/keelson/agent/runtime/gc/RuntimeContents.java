@@ -5,26 +5,26 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 
-/** Lists and deletes what a container runtime stores. Calls block, and come from one thread at a time. */
+/** Lists and deletes what a container runtime stores. Calls block, and may come from any thread. */
 public interface RuntimeContents {
-  /** All containers, also those that have ended; no sandboxes. */
+  /** Lists all containers, including exited ones, but no sandboxes. */
   List<KeptContainer> containers() throws IOException;
 
   List<KeptSandbox> sandboxes() throws IOException;
 
   List<KeptImage> images() throws IOException;
 
-  /** What each container has written to its own layer, by its id. Costly: asked only when it matters. */
+  /** Returns the size of each container's writable layer, by container id. Expensive. */
   Map<String, Footprint> layers() throws IOException;
 
   /** Fails if it is running; does nothing if it no longer exists. */
   void removeContainer(String id) throws IOException;
 
-  /** With its containers; does nothing if it no longer exists. */
+  /** Also removes its containers; does nothing if it no longer exists. */
   void removeSandbox(String id) throws IOException;
 
   void removeImage(String id) throws IOException;
 
-  /** Its log file was renamed: makes it write to a new file of the old name. */
+  /** Makes the runtime open a new log file under the old name, after the old file was renamed. */
   void reopenLog(String containerId) throws IOException;
 }

@@ -8,14 +8,14 @@ import java.util.stream.IntStream;
 /**
  * A key of a pull secret, such as {@code *.registry.example:5000/team}. It matches images by kubelet's rules.
  *
- * @param host with its port; each label may have the wildcards {@code *} and {@code ?}
+ * @param host the host and port; each label may have the wildcards {@code *} and {@code ?}
  * @param path a prefix of repositories, without the leading slash
  */
 record CredentialKey(String host, String path) {
-  /** Docker's own registry has several names; its credentials stand under the oldest. */
+  /** Docker Hub has several names; its credentials are stored under the oldest. */
   static final String DOCKER_HUB = "index.docker.io";
 
-  /** A wildcard sorts before letters and digits, and a prefix before what it begins. */
+  /** A wildcard sorts before letters and digits, and a prefix before the longer string. */
   static final Comparator<CredentialKey> MOST_SPECIFIC_FIRST =
       Comparator.comparing(CredentialKey::host).thenComparing(CredentialKey::path).reversed();
 

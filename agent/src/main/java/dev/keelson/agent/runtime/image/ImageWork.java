@@ -25,7 +25,7 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Pulls the images of containers and of the image volumes that they mount. Blocks. */
+/** Pulls the images of containers and of the image volumes that they mount. Blocks the calling pod thread. */
 public final class ImageWork {
   private final Cri cri;
   private final Pulls pulls;
@@ -54,7 +54,7 @@ public final class ImageWork {
   }
 
   /**
-   * Makes all of them available, and signals the result.
+   * Makes all images of a container available, and signals the result.
    *
    * @param volumeImages the ids of the images that the pod was allowed to mount; new ones are added. Not their tags,
    *     which the pull of another pod may move to a private image.
@@ -84,19 +84,19 @@ public final class ImageWork {
     }
   }
 
-  /** The {@code imageID} in the container's status; empty if it has never run. */
+  /** Returns the {@code imageID} in the container's status; empty if it has never run. */
   private static String imageOfLastRun(Pod pod, ContainerSpec container) {
     return pod.status().initContainerStatuses().find(container.name())
         .or(() -> pod.status().containerStatuses().find(container.name())).map(ContainerStatus::imageID).orElse("");
   }
 
-  /** The ids of the images that the pod's containers have as volumes. */
+  /** Returns the ids of the images that the pod's containers have as volumes. */
   public static List<String> mountedImages(String podUid, Collection<Container> containers) {
     return containers.stream().filter(each -> each.getLabelsOrDefault(Labels.POD_UID, "").equals(podUid))
         .flatMap(each -> Stream.of(each.getAnnotationsOrDefault(Labels.VOLUME_IMAGES, "").split(",", -1))).toList();
   }
 
-  /** The sources of the image volumes that the container mounts. */
+  /** Returns the sources of the image volumes that the container mounts. */
   private static List<ImageVolumeSource> volumes(Pod pod, ContainerSpec container) {
     var mounted = container.definition().volumeMounts();
     return pod.spec().volumes().stream()
@@ -105,7 +105,7 @@ public final class ImageWork {
   }
 
   /**
-   * Empty if no pull was needed.
+   * Pulls an image as its policy requires. Returns empty if no pull was needed.
    *
    * @param usedBefore such an image is not verified again: a restart must not depend on the registry or on a Secret
    */

@@ -15,7 +15,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.TreeMap;
 
-/** The registry credentials from a pod's {@code imagePullSecrets}, in the format of {@code docker login}. */
+/** Reads the registry credentials from a pod's {@code imagePullSecrets}, in the format of {@code docker login}. */
 public final class PullCredentials {
   private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -27,7 +27,7 @@ public final class PullCredentials {
     this.objects = objects;
   }
 
-  /** The credentials for the image, the most specific first. As in kubelet, missing or invalid secrets are ignored. */
+  /** Returns the image's credentials, the most specific first. Like kubelet, ignores missing or invalid secrets. */
   public List<AuthConfig> of(Pod pod, String image) throws InterruptedException {
     var namespace = pod.namespace();
     var found = new TreeMap<CredentialKey, List<AuthConfig>>(CredentialKey.MOST_SPECIFIC_FIRST);
@@ -65,7 +65,9 @@ public final class PullCredentials {
     return config.build();
   }
 
-  /** Containerd uses credentials only if this is a URL with the very host that it asks, so no mirror sees them. */
+  /**
+   * Containerd uses credentials only if this is a URL with exactly the host that it contacts, so no mirror sees them.
+   */
   private static String url(String registry) {
     return "https://" + (registry.equals(CredentialKey.DOCKER_HUB) ? "registry-1.docker.io" : registry);
   }

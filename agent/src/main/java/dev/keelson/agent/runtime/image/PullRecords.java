@@ -23,8 +23,8 @@ import java.util.stream.Stream;
  * node. An image without a record is open to all pods: it was imported, or pulled without a pod's credentials.
  *
  * <p>A record is a file of lines {@code REPOSITORY DIGEST}. The id of an image is not known before its pull, so a
- * marker restricts the repository's new images until the record is written, also if the agent is killed in between.
- * Any thread; readers take no lock, and look at the markers first, because those are removed last.
+ * marker restricts the repository's new images until the record is written, even if the agent is killed in between.
+ * Thread-safe; readers take no lock, and look at the markers first, because those are removed last.
  */
 final class PullRecords {
   /** In place of a digest: the registry has served the image without a pod's credentials. */
@@ -71,7 +71,7 @@ final class PullRecords {
         || credentials.stream().anyMatch(each -> lines.contains(line(image, name, Optional.of(each))));
   }
 
-  /** Before a pull with credentials. Also deletes the records of images that are gone. */
+  /** Writes the marker for a pull with credentials. Also deletes the records of images that are gone. */
   Marker begin(ImageName name, Listing listing) throws IOException, CriFailure {
     lock.lock();
     try {
@@ -96,7 +96,7 @@ final class PullRecords {
     }
   }
 
-  /** After a pull that has failed. If only its response was lost, the image is present, and must not be open. */
+  /** Records a failed pull. If only its response was lost, the image is present, and must not be open. */
   void fail(Marker marker, Optional<Image> present) throws IOException {
     if (present.isPresent() && !marker.open().contains(present.get().getId())) {
       add(present.get(), marker.name().repository());
@@ -104,14 +104,14 @@ final class PullRecords {
     Files.deleteIfExists(marker.file());
   }
 
-  /** Before the first pull: those that an earlier agent left unfinished count as failed. */
+  /** Records the pulls that an earlier agent left unfinished as failed. Must precede the first pull. */
   void recover(Lookup lookup) throws IOException, CriFailure {
     for (var marker : markers()) {
       fail(marker, lookup.find(marker.name().toString()));
     }
   }
 
-  /** After a pull with these credentials. */
+  /** Records a successful pull with these credentials. */
   void finish(Marker marker, Image image, AuthConfig credentials) throws IOException {
     if (!marker.open().contains(image.getId())) {
       add(image, line(image, marker.name(), Optional.of(credentials)));
@@ -123,7 +123,7 @@ final class PullRecords {
     }
   }
 
-  /** After a pull without credentials. */
+  /** Records a successful pull without credentials. */
   void open(Image image, ImageName name) throws IOException {
     if (!isOpen(image)) {
       add(image, line(image, name, Optional.empty()));

@@ -15,10 +15,13 @@ import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Pulls images with the credentials of pods, and decides which pods may use an image that is present. Blocks. */
+/**
+ * Pulls images with the credentials of pods, and decides which pods may use an image that is present. Thread-safe;
+ * calls block.
+ */
 public final class Pulls {
   private static final Logger LOG = LoggerFactory.getLogger(Pulls.class);
-  /** containerd has not got the manifest. The code cannot tell: a silent registry causes DeadlineExceeded too. */
+  /** Matches a failure to get the manifest. The gRPC code is no help: a silent registry causes DeadlineExceeded too. */
   private static final Pattern UNRESOLVED =
       Pattern.compile("failed to pull and unpack image \\S+ failed to resolve (reference|image)");
 
@@ -73,7 +76,7 @@ public final class Pulls {
     return cri.images().find(name).orElseThrow(() -> new IOException("the image was removed right after its pull"));
   }
 
-  /** Tries one after another, and returns those that the registry accepts. */
+  /** Tries the credentials in turn, and returns the first that the registry accepts. */
   private AuthConfig pullWithAny(String name, List<AuthConfig> known, PullRecords.Marker marker)
       throws CriFailure, IOException {
     var failures = new ArrayList<CriFailure>();

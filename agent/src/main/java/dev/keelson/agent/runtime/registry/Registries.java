@@ -12,9 +12,9 @@ import java.util.Optional;
 /**
  * How a node reaches image registries. Hosts include their port, if it is written.
  *
- * @param mirrors by the registry's name in images, or {@link #ANY}
- * @param logins by the host that is connected to
- * @param tls by the host that is connected to, or {@link #ANY}
+ * @param mirrors keyed by the registry's name in images, or {@link #ANY}
+ * @param logins keyed by the host to connect to
+ * @param tls keyed by the host to connect to, or {@link #ANY}
  */
 public record Registries(Map<String, List<URI>> mirrors, Map<String, Login> logins, Map<String, Tls> tls) {
   public static final Path DEFAULT_FILE = Path.of("/etc/keelson/registries.yaml");
@@ -62,12 +62,12 @@ public record Registries(Map<String, List<URI>> mirrors, Map<String, Login> logi
     }
   }
 
-  /** The host that serves the registry of this name. */
+  /** Returns the host that serves the registry of this name. */
   public static String hostOf(String name) {
     return name.equals(HUB_NAME) ? HUB_HOST : name;
   }
 
-  /** The name that images have for the registry at this host. */
+  /** Returns the name that images use for the registry at this host. */
   public static String nameOf(String host) {
     return host.equals(HUB_HOST) ? HUB_NAME : host;
   }

@@ -21,7 +21,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** The keys of {@code registries.yaml} and their rules. */
+/** Parses and validates {@code registries.yaml}. */
 final class RegistriesFile {
   private static final Pattern HOST =
       Pattern.compile("(?:[A-Za-z0-9][A-Za-z0-9._-]*|\\[[0-9A-Fa-f:]+])(?::(\\d{1,5}))?");

@@ -32,7 +32,7 @@ final class Setting {
     this.value = value;
   }
 
-  /** The whole file; absent if it has only comments. */
+  /** Reads a file's root value, which is absent if the file has only comments. */
   static Setting read(Path file) throws IOException {
     var settings = SettingsFile.read(file);
     var source = new Source(settings.source(), new HashMap<>(), new HashMap<>());
@@ -105,7 +105,7 @@ final class Setting {
         .mapToObj(i -> new Setting(source, path.appendIndex(i), key, value.get(i))).toList();
   }
 
-  /** Empty if it is absent. */
+  /** Returns an empty string if the value is absent. */
   String text() throws IOException {
     if (!isPresent() || value.isTextual()) {
       return value.asText("");
@@ -124,7 +124,7 @@ final class Setting {
     return value.asBoolean(false);
   }
 
-  /** At the line of the value, or of the nearest one around it. */
+  /** Returns an error at the line of this value, or of the nearest enclosing one. */
   IOException error(String cause) {
     var at = path;
     while (at != null && !source.lines().containsKey(at)) {

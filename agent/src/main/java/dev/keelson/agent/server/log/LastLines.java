@@ -11,7 +11,7 @@ import java.nio.channels.FileChannel;
 final class LastLines {
   private static final int WINDOW_BYTES = 64 << 10;
 
-  /** Time, source and tags are shorter. */
+  /** Enough for the timestamp, stream and tags of a line. */
   private static final int HEAD_BYTES = 64;
 
   private final FileChannel channel;
@@ -23,7 +23,7 @@ final class LastLines {
     this.window.limit(0);
   }
 
-  /** Where the last so many lines before the position {@code end} begin. */
+  /** Returns the position of the first of the last {@code lines} lines before {@code end}. */
   long begin(long lines, long end) throws IOException {
     long begin = end;
     long former = before(begin);
@@ -38,9 +38,9 @@ final class LastLines {
     return begin;
   }
 
-  /** Where the line of the file begins that ends at {@code end}. */
+  /** Returns the start of the file's line that ends at {@code end}. */
   private long before(long end) throws IOException {
-    long at = end - 1; // the line's own end
+    long at = end - 1; // the line's own newline
     while (at > 0 && byteAt(at - 1) != '\n') {
       at--;
     }

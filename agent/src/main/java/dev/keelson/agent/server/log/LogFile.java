@@ -38,7 +38,7 @@ final class LogFile implements AutoCloseable {
       if (Objects.equals(key, key(path))) {
         return new LogFile(path, channel, key);
       }
-      channel.close(); // it was rotated in between: which of the two is this?
+      channel.close(); // it was rotated in between, so the channel may be of either file
     }
   }
 
@@ -46,12 +46,12 @@ final class LogFile implements AutoCloseable {
     return Files.readAttributes(path, BasicFileAttributes.class).fileKey();
   }
 
-  /** Whether its path leads to a newer one by now. */
+  /** Whether the path now refers to a newer file. */
   boolean isReplaced() throws IOException {
     try {
       return !Objects.equals(key, key(path));
     } catch (NoSuchFileException rotating) {
-      return false; // the runtime writes to this one until it has made another
+      return false; // the runtime writes to this one until it has created another
     }
   }
 
@@ -66,7 +66,7 @@ final class LogFile implements AutoCloseable {
     end = follow ? Long.MAX_VALUE : size;
   }
 
-  /** The next complete line; empty if there is none yet. */
+  /** Returns the next complete line; empty if there is none yet. */
   Optional<LogRecord> next() throws IOException {
     int at = from;
     while (true) {
@@ -86,7 +86,7 @@ final class LogFile implements AutoCloseable {
     }
   }
 
-  /** Moves what is left to the front, and reads on. */
+  /** Moves the unread bytes to the front of the buffer, and reads more. */
   private boolean fill() throws IOException {
     if (from == 0 && to == bytes.length) {
       bytes = Arrays.copyOf(bytes, 2 * bytes.length);

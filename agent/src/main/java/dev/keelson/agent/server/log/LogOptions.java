@@ -12,9 +12,9 @@ import java.util.OptionalLong;
 /**
  * Which part of a log a client wants (core's PodLogOptions).
  *
- * @param tailLines the last so many only
- * @param since nothing older
- * @param limitBytes of the answer, timestamps included
+ * @param tailLines the number of lines from the end
+ * @param since the time before which lines are omitted
+ * @param limitBytes the limit for the response, including timestamps
  */
 public record LogOptions(
     boolean follow,
@@ -24,7 +24,7 @@ public record LogOptions(
     Optional<Instant> since,
     OptionalLong limitBytes,
     Source source) {
-  /** Where a container wrote it. */
+  /** The container's output stream. */
   public enum Source {
     ALL, STDOUT, STDERR
   }
@@ -51,7 +51,7 @@ public record LogOptions(
     return query.getOrDefault(name, List.of()).stream().findFirst().filter(value -> !value.isEmpty());
   }
 
-  /** As the API reads flags: one that is there without a value is set. */
+  /** As in the API, a flag without a value is true. */
   private static boolean flag(Map<String, List<String>> query, String name) {
     var values = query.getOrDefault(name, List.of());
     return !values.isEmpty() && !List.of("false", "0").contains(values.getFirst());
@@ -68,7 +68,7 @@ public record LogOptions(
         return OptionalLong.of(number);
       }
     } catch (NumberFormatException notOne) {
-      // The same refusal.
+      // Refused below, like a number that is too small.
     }
     throw Refusals.badRequest(
         "%s must be an integer of at least %d, not \"%s\"".formatted(name, least, text.get()));

@@ -59,10 +59,10 @@ public final class LogReader implements AutoCloseable {
     }
     boolean more = true;
     while (more && !text.isFull()) {
-      // Both are asked before reading: what is written after the answer belongs to the next round.
+      // Both are checked before reading, so that whatever is written afterwards is read in the next round.
       boolean replaced = options.follow() && file.isReplaced();
       more = options.follow() && (running.getAsBoolean() || replaced);
-      if (replaced && !listener.stays(PAUSE)) { // the runtime may have its last lines for the old file in hand
+      if (replaced && !listener.stays(PAUSE)) { // the runtime may still be writing to the old file
         return;
       }
       copy(listener);
@@ -75,7 +75,7 @@ public final class LogReader implements AutoCloseable {
     }
   }
 
-  /** All that is there. */
+  /** Sends everything that the file has so far. */
   private void copy(Listener listener) throws IOException, InterruptedException {
     for (var next = file.next(); next.isPresent() && !text.isFull(); next = file.next()) {
       if (listener.separatesStreams() && next.get().isError() != isError) {

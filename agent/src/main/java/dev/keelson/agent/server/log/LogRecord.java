@@ -36,7 +36,7 @@ final class LogRecord {
     return text > end ? Optional.empty() : Optional.of(new LogRecord(bytes, begin, source, tags, text, end));
   }
 
-  /** The position after the next blank; beyond the end if there is none. */
+  /** Returns the position after the next space; beyond the end if there is none. */
   private static int after(byte[] bytes, int from, int end) {
     int at = from;
     while (at < end && bytes[at] != ' ') {
@@ -45,7 +45,7 @@ final class LogRecord {
     return at < end ? at + 1 : end + 1;
   }
 
-  /** As the runtime wrote it. */
+  /** Returns the timestamp as the runtime wrote it. */
   String time() {
     return new String(bytes, begin, source - 1 - begin, StandardCharsets.US_ASCII);
   }
@@ -54,7 +54,7 @@ final class LogRecord {
     return new String(bytes, source, tags - 1 - source, StandardCharsets.US_ASCII).equals("stderr");
   }
 
-  /** Whether the container's line ends with it; long ones are written in parts. */
+  /** Whether this record ends a line of the container; long lines are written in parts. */
   boolean isWhole() {
     return bytes[tags] == WHOLE;
   }

@@ -42,7 +42,7 @@ final class LogText {
     return options.source() != Source.ALL && log.isError() != (options.source() == Source.STDERR);
   }
 
-  /** Records come in the order of their times: after the first young one all are. */
+  /** Records are ordered by time, so none is checked after the first that is new enough. */
   private boolean isOld(LogRecord log) {
     if (old) {
       try {
@@ -54,7 +54,7 @@ final class LogText {
     return old;
   }
 
-  /** Runtimes leave out zeros at the end; with them, times stand in columns and sort as text. */
+  /** Restores the trailing zeros that runtimes omit, so that timestamps align and sort as text. */
   private static String padded(String time) {
     int point = time.indexOf('.');
     int zone = Math.max(Math.max(time.indexOf('Z'), time.indexOf('+')), time.lastIndexOf('-'));
@@ -70,7 +70,7 @@ final class LogText {
     return text.size();
   }
 
-  /** What has come together since the last time, as far as the limit allows. */
+  /** Returns the text collected since the last call, cut to the byte limit. */
   byte[] take() {
     var all = text.toByteArray();
     text.reset();

@@ -10,7 +10,8 @@ import java.util.Optional;
 
 /**
  * Translates between the channels of a WebSocket, where the first byte of a message is the channel
- * (k8s.io/apimachinery's remotecommand), and the SPDY streams of the runtime. The content is the same.
+ * (k8s.io/apimachinery's remotecommand), and the SPDY streams of the runtime. The request's thread copies the output,
+ * and a second thread the input.
  */
 final class Channels {
   private static final int STDIN = 0;
@@ -19,12 +20,12 @@ final class Channels {
   private static final int ERROR = 3;
   private static final int RESIZE = 4;
 
-  /** The second byte of such a message says which channel ends. */
+  /** The second byte of a message on this channel says which channel ends. */
   private static final int CLOSE = 255;
 
   /**
-   * Kubectl gives up after a minute without a pong. For a slow reader the answers to its pings wait behind megabytes
-   * of output, so there is a pong after each stretch of this length.
+   * Kubectl gives up after a minute without a pong. For a slow reader the replies to its pings wait behind megabytes of
+   * output, so there is a pong after each stretch of this length.
    */
   private static final int BYTES_PER_PONG = 64 << 10;
 
@@ -61,7 +62,7 @@ final class Channels {
     streams.close();
   }
 
-  /** Whether the runtime has said how the process ended: without that, clients would take silence for success. */
+  /** Returns whether the runtime has sent an exit status. Without one, clients would assume success. */
   private boolean copyOutput() {
     boolean errorReported = false;
     int sincePong = 0;
@@ -79,7 +80,7 @@ final class Channels {
         }
       }
     } catch (IOException over) {
-      // The caller ends what is left.
+      // The caller closes both sides.
     }
     if (!errorReported) {
       reportLoss();
@@ -117,7 +118,7 @@ final class Channels {
     line.close();
   }
 
-  /** A process that has ended takes no more, and its exit code may still be on its way. */
+  /** Forwards a message. Returns false if the process has exited; its exit code may still be on its way. */
   private boolean takes(byte[] message) {
     if (message.length == 0) {
       return true;

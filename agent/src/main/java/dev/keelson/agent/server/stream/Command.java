@@ -5,25 +5,21 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 
-/** A command whose client waits for its end. */
+/** Runs a command through the runtime's streaming server, and collects its output. */
 public final class Command {
   private static final int OUTPUT_BYTES_MAX = 16 << 20;
 
   private Command() {}
 
   /**
-   * What became of it.
+   * The result of a command.
    *
-   * @param output standard output and errors, as they came
+   * @param output standard output and standard error, interleaved
    * @param status a metav1.Status, as JSON
    */
   public record Result(String output, String status) {}
 
-  /**
-   * Runs it to its end.
-   *
-   * @param place where the runtime gives standard output and errors
-   */
+  /** Connects to the exec URL {@code place}, and returns when the command has exited. */
   public static Result run(URI place) throws IOException {
     try (var line = RuntimeConnection.open(place)) {
       var head = line.ask("POST", StreamProxy.towards("v4.channel.k8s.io"));

@@ -7,7 +7,7 @@ import java.nio.charset.StandardCharsets;
 final class ExitStatus {
   private ExitStatus() {}
 
-  /** For a stream that the runtime ended without a status. */
+  /** Returns the status for a stream that the runtime ended without a status. */
   static byte[] lost() {
     return Status.empty().setStatus("Failure").setReason("InternalError")
         .setMessage("the connection to the container runtime was lost before the process exited;"

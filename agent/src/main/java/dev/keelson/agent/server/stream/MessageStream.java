@@ -19,7 +19,7 @@ final class MessageStream {
         socket.write(piece, 0, read);
       }
     } catch (IOException over) {
-      // One side has ended; below, the other does.
+      // One side has closed; the other is closed below.
     }
     socket.close(BlockingWebSocket.NORMAL);
     line.close(); // The other thread may be waiting to write to it.

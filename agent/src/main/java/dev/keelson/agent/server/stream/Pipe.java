@@ -20,19 +20,21 @@ final class Pipe {
     run(client, runtime, (_, _) -> { }, () -> runtime.input().transferTo(client.output()));
   }
 
-  /** @param observer gets each piece of the client and its length before the runtime does */
+  /**
+   * @param observer sees each buffer from the client, with its length, before it is sent to the runtime
+   */
   static void run(Tunnel client, RuntimeConnection runtime, ObjIntConsumer<byte[]> observer, Output output)
       throws InterruptedException {
     var copyInput = Threads.start("passage", () -> copyInput(client, runtime, observer));
     try (client; runtime) {
       output.copy();
     } catch (IOException over) {
-      // One side has ended, and now the other has too.
+      // One side has closed, and the try statement has closed the other.
     }
     copyInput.join();
   }
 
-  /** A runtime that takes no more may still have something to say, such as an exit code: the client waits for it. */
+  /** Leaves the runtime's side open if a write to it fails, because the exit code may still be on its way. */
   private static void copyInput(Tunnel client, RuntimeConnection runtime, ObjIntConsumer<byte[]> observer) {
     var piece = new byte[PIECE_BYTES];
     var input = client.input();

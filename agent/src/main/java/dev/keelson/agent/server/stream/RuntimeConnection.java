@@ -57,7 +57,7 @@ final class RuntimeConnection implements AutoCloseable {
     }
   }
 
-  /** The body of a response that refuses the upgrade; empty if it has no Content-Length. */
+  /** Returns the body of a response that refuses the upgrade; empty if it has no Content-Length. */
   byte[] error(ResponseHead head) throws IOException {
     return connection.input().readNBytes((int) Math.min(head.contentLength().orElse(0), ERROR_BYTES_MAX));
   }

@@ -12,7 +12,8 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * What is sent to the runtime's streaming server; it is dropped once the server has closed its socket.
+ * The output stream to the runtime's streaming server. It drops all data once the server has closed its socket. Both
+ * threads of a connection may write.
  *
  * <p>The server closes as soon as the process has ended, while its kernel may still hold megabytes for a slow client.
  * One more byte, such as a ping or a new terminal size, would make the kernel discard them. TCP announces the close

@@ -48,7 +48,7 @@ final class SpdyProcess {
     }
   }
 
-  /** The next complete frame; empty when the connection has ended, in whatever way. */
+  /** Returns the next complete frame; empty when the connection has ended, in whatever way. */
   private static Optional<byte[]> frame(InputStream runtime) {
     var in = new DataInputStream(runtime);
     try {

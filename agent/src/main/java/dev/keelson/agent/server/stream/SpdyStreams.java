@@ -33,7 +33,7 @@ final class SpdyStreams {
   private final OutputStream out;
   private final ReentrantLock writing = new ReentrantLock();
 
-  /** One for all headers, as the protocol wants it. It may begin without a dictionary: then its first bytes say so. */
+  /** The protocol requires one deflater for all headers. The zlib header says that it uses no dictionary. */
   private final Deflater deflater = new Deflater();
 
   private int streams;
@@ -104,7 +104,7 @@ final class SpdyStreams {
     }
   }
 
-  /** The next piece that is not empty; none when the server has hung up. */
+  /** Returns the next data frame that is not empty, or empty when the server has hung up. */
   Optional<Data> next() throws IOException {
     while (true) {
       int first;

@@ -14,7 +14,7 @@ import java.util.Locale;
 
 /** Connects a client to the streaming server of the runtime. Returns when the connection has ended. */
 public final class StreamProxy {
-  /** WebSockets whose channels can be closed one by one, so that standard input ends; no runtime knows them. */
+  /** WebSockets whose channels can be closed one by one, so that standard input ends; no runtime supports them. */
   private static final String CHANNELS = "v5.channel.k8s.io";
 
   /** The first protocol in which every process ends with a status, also a successful one. */
@@ -28,7 +28,7 @@ public final class StreamProxy {
 
   private StreamProxy() {}
 
-  /** What a process has to do with its client. */
+  /** The streams of a process that are connected to the client. */
   public record Ends(boolean stdin, boolean stdout, boolean stderr, boolean tty) {}
 
   /** Rejects requests that do not ask for a protocol upgrade, because nothing else is possible. */
@@ -40,7 +40,7 @@ public final class StreamProxy {
     }
   }
 
-  /** To a process: exec, attach. */
+  /** Proxies an exec or attach. */
   public static void toProcess(HttpCall call, URI place, Ends ends) throws IOException, InterruptedException {
     if (offers(call, CHANNELS)) {
       translate(call, place, CHANNELS, WITH_STATUS, (socket, line) -> new Channels(socket, line, ends).run());
@@ -49,7 +49,7 @@ public final class StreamProxy {
     }
   }
 
-  /** To ports of a pod. */
+  /** Proxies a port forwarding. */
   public static void toPorts(HttpCall call, URI place) throws IOException, InterruptedException {
     if (offers(call, TUNNELLED)) {
       translate(call, place, TUNNELLED, "portforward.k8s.io", MessageStream::run);
@@ -98,13 +98,13 @@ public final class StreamProxy {
     }
   }
 
-  /** What asks a runtime for a protocol over SPDY. */
+  /** Returns the headers that request a protocol over SPDY. */
   static List<Header> towards(String protocol) {
     return List.of(new Header("Connection", "Upgrade"), new Header("Upgrade", "SPDY/3.1"),
         new Header("X-Stream-Protocol-Version", protocol), new Header("Content-Length", "0"));
   }
 
-  /** In the runtime's words. */
+  /** Passes the runtime's error response on to the client. */
   private static void refuse(HttpCall call, RuntimeConnection line, ResponseHead head) throws IOException {
     var headers = head.headers().stream()
         .filter(header -> header.name().toLowerCase(Locale.ROOT).startsWith("x-accepted-stream")).toList();

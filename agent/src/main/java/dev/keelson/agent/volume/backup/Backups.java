@@ -25,7 +25,10 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The jobs that use restic. They block, an interrupt cancels them, and only one may run at a time. */
+/**
+ * Runs the volume jobs that use restic. Each blocks the job's thread, and an interrupt cancels it; only one may run at
+ * a time.
+ */
 public final class Backups {
   private static final Logger LOG = LoggerFactory.getLogger(Backups.class);
 
@@ -44,7 +47,7 @@ public final class Backups {
    *
    * @param state a directory for the journal and restic's cache
    * @param bandwidth bytes per second to and from a repository; 0 for no limit
-   * @param hookLimit for the pre hooks of a pause together, and again for its post hooks; zero skips them
+   * @param hookLimit the time for the pre hooks of a pause together, and again for its post hooks; zero skips them
    */
   public record Settings(Path state, long bandwidth, Duration pauseLimit, Duration hookLimit) {}
 
@@ -61,8 +64,8 @@ public final class Backups {
   }
 
   /**
-   * After a kill during a backup: thaws the pods. Their post hooks and the deletion of temporary copies follow in the
-   * background, because the pods' authors decide how long those take.
+   * Thaws the pods if the last agent was killed during a backup. Their post hooks and the deletion of temporary copies
+   * follow in the background, because the pods' authors decide how long those take.
    */
   public void recover() throws IOException {
     cleanUp();
@@ -166,7 +169,7 @@ public final class Backups {
     return Files.getAttribute(path, "unix:dev");
   }
 
-  /** A snapshot that stays is not in the catalog, and only takes space. */
+  /** Only logs a failure, because a leftover snapshot is not in the catalog and merely takes space. */
   private static void forgetOthers(List<VolumeBackup> backups, Collection<String> good) throws InterruptedException {
     for (var backup : backups) {
       try {
@@ -213,7 +216,7 @@ public final class Backups {
     }
   }
 
-  /** Runs a job CHECK or REHEARSE, and returns the {@link Verdict} of each volume in JSON. */
+  /** Runs a CHECK or REHEARSE job, and returns the {@link Verdict} of each volume in JSON. */
   public Map<String, String> check(Job job, Consumer<String> progress) throws IOException, InterruptedException {
     var results = new HashMap<String, String>();
     try {

@@ -24,8 +24,8 @@ import java.util.stream.LongStream;
 
 /**
  * Finds what may have changed in a volume since a moment, without reading any file. An entry counts as changed if its
- * ctime is later, if it was or is mapped for writing, or if it is beneath a directory that has been replaced.
- * It keeps eight bytes for each directory. The results are complete only while nothing writes to the volume.
+ * ctime is later, if it was or is mapped for writing, or if it is beneath a directory that has been replaced. It keeps
+ * eight bytes for each directory. The results are complete only while nothing writes to the volume. Immutable.
  */
 public final class Changes {
   /** Some file systems store whole seconds, and the kernel's clock for files lags. */

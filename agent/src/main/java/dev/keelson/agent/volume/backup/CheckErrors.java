@@ -50,7 +50,7 @@ final class CheckErrors {
     return first;
   }
 
-  /** Whether a file has other content than it should, which a new index does not reveal. */
+  /** Whether a file has wrong content, which a new index does not reveal. */
   boolean hasCorruption() {
     return corrupt;
   }
@@ -64,7 +64,7 @@ final class CheckErrors {
     return ofSnapshots && !corrupt && !wrongIndex;
   }
 
-  /** The smallest part of the data that includes a corrupt file; restic divides them by the first byte of the id. */
+  /** Returns the smallest data subset that includes a corrupt file. restic divides files by their id's first byte. */
   String reread() {
     return corruptPacks.stream().findFirst()
         .map(id -> (HexFormat.fromHexDigits(id, 0, 2) + 1) + "/" + Handling.PARTS_MAX).orElse("");

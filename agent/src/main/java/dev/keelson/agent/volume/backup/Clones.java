@@ -13,14 +13,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Copies of volumes that share their blocks, on file systems with reflinks.
+ * Creates copies of volumes that share their blocks, on file systems with reflinks.
  *
- * @param directory beside the volumes
+ * @param directory holds the clones, beside the volumes
  */
 record Clones(Path directory, Jail jail) {
   private static final Logger LOG = LoggerFactory.getLogger(Clones.class);
 
-  /** Tries it, because it depends on how the file system was created, and between two mounts needs Linux 5.18. */
+  /** Tries a reflink, because support depends on the mkfs options, and across two mounts needs Linux 5.18. */
   boolean arePossible(Path data) throws IOException, InterruptedException {
     var store = Files.getFileStore(data);
     if (store.type().startsWith("ext") || !store.equals(Files.getFileStore(directory.resolveSibling(".")))) {
@@ -31,7 +31,7 @@ record Clones(Path directory, Jail jail) {
     return copy(sample, create("sample")).code() == 0;
   }
 
-  /** Empty if a file cannot be cloned, such as one without copy-on-write on btrfs. */
+  /** Clones a volume. Empty if a file cannot be cloned, such as one without copy-on-write on btrfs. */
   Optional<Path> of(Path data) throws IOException, InterruptedException {
     var clone = create("clone");
     var exit = copy(data, clone);

@@ -28,13 +28,15 @@ record Examination(Restic restic, Consumer<String> progress) {
   static final String REMEDY = "; the next backup repairs what it can";
 
   /**
-   * The outcome.
+   * The outcome of an examination.
    *
    * @param usable whether a new snapshot would be intact
    */
   record Result(Verdict verdict, boolean usable) {}
 
-  /** @param present the snapshots in question that have a file in the repository */
+  /**
+   * @param present those of the snapshots to check that have a file in the repository
+   */
   Result of(List<String> present, String read, boolean repair) throws IOException, InterruptedException {
     var found = restic.check(read, progress);
     if (found.isEmpty()) {

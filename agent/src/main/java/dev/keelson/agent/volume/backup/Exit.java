@@ -60,7 +60,7 @@ record Exit(int code, String errors) {
     return Stream.of(phrases).anyMatch(errors.toLowerCase(Locale.ROOT)::contains);
   }
 
-  /** One short line without control characters, which file names and hooks could send to a terminal. */
+  /** Returns one short line without control characters, which file names and hooks could send to a terminal. */
   static String brief(String text) {
     var line = text.replaceAll("[\\p{Cc} ]+", " ").strip();
     return line.length() <= SHOWN_CHARACTERS ? line : line.substring(0, SHOWN_CHARACTERS) + " ...";

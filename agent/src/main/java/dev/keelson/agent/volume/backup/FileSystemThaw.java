@@ -10,7 +10,7 @@ import java.util.List;
 /**
  * Undoes an {@code fsfreeze} that a hook's script runs. A local volume usually shares its file system with the store,
  * the agent and the container runtime, so the hook that would unfreeze it could never start. For the same reason a
- * separate process does this, and goes on if the agent dies.
+ * separate process does this, and continues if the agent dies.
  */
 final class FileSystemThaw implements AutoCloseable {
   private static final int THAWED = 3;

@@ -25,7 +25,7 @@ final class Freeze {
   private static final Duration POLL = Duration.ofMillis(5);
   private static final int TIMED_OUT = 124;
 
-  /** Each line of input freezes again, and is echoed: version 1 can miss a process that is forking. */
+  /** Each line of input freezes again, and is echoed: cgroup v1 can miss a process that is forking. */
   private static final String SCRIPT = """
       set -u
       seconds=$1 frozen=$2 thawed=$3 child=

@@ -29,11 +29,11 @@ record Hook(String title, String containerId, List<String> command, long timeout
   private static final Pattern ONLY_FSFREEZE = Pattern.compile("((\\S*/)?\\w*sh -c )?(\\S*/)?fsfreeze [\\w ./-]+");
 
   /**
-   * Empty if there is nothing to run.
+   * Reads a pod's hook from its annotations; empty if there is nothing to run.
    *
    * @param phase {@code pre} or {@code post}
    * @param containers the ids of the running containers, by their names
-   * @param warn gets the invalid annotations that Velero tolerates too
+   * @param warn receives messages about the invalid annotations that Velero tolerates too
    */
   static Optional<Hook> of(Pod pod, String phase, Map<String, String> containers, Consumer<String> warn)
       throws IOException {

@@ -26,16 +26,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the pods of some volumes still, between their pre and post hooks.
+ * Freezes the pods that use some volumes, between their pre and post hooks.
  *
- * @param journal exists while pods may be frozen or post hooks are outstanding
+ * @param journal a file that exists while pods may be frozen or post hooks are outstanding
  */
 record Pause(Path journal, Duration limit, Gate gate, PodControl pods, PauseHooks hooks) {
-  /** On a pod: a shorter limit than the agent's. */
+  /** The annotation with which a pod sets a shorter limit than the agent's. */
   static final String LIMIT = "keelson.dev/backup-pause-limit";
 
   private static final Logger LOG = LoggerFactory.getLogger(Pause.class);
-  /** For what the container runtime adds to the timeouts of hooks. */
+  /** Covers the time that the container runtime adds to the timeouts of hooks. */
   private static final Duration SLACK = Duration.ofMinutes(5);
   /** Patroni renews its lock of 30 s every 10 s. */
   private static final Duration LEASE_SAFE = Duration.ofSeconds(20);
@@ -43,7 +43,7 @@ record Pause(Path journal, Duration limit, Gate gate, PodControl pods, PauseHook
   /** The content of the journal. */
   record Undo(List<String> cgroups, List<Hook> hooks) {}
 
-  /** Of the pods that use a volume now. */
+  /** Returns the cgroups of the pods that use a volume now. */
   List<Path> cgroups(String volume) throws IOException, InterruptedException {
     return gate.awaitUsers(volume, pods::active).stream().map(pods::cgroup).toList();
   }
@@ -83,7 +83,7 @@ record Pause(Path journal, Duration limit, Gate gate, PodControl pods, PauseHook
         + " pause with their annotation " + LIMIT);
   }
 
-  /** The shortest that the agent or one of the pods allows. */
+  /** Returns the shortest limit that the agent or one of the pods allows. */
   private Duration limit(Collection<Pod> users, Consumer<String> warn) {
     var limits = new ArrayList<>(List.of(limit));
     for (var pod : users.stream().filter(each -> !each.annotation(LIMIT).isEmpty()).toList()) {

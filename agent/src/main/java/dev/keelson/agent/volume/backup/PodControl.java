@@ -9,17 +9,17 @@ import java.util.Map;
 
 /** What a backup needs of the node's pods. */
 public interface PodControl {
-  /** The pods that have not terminated. */
+  /** Returns the pods that have not terminated. */
   List<Pod> active();
 
-  /** The directory of a pod's cgroup, which need not exist. */
+  /** Returns the directory of a pod's cgroup, which need not exist. */
   Path cgroup(Pod pod);
 
-  /** The ids of a pod's running containers, by their names. */
+  /** Returns the ids of a pod's running containers, by their names. */
   Map<String, String> containers(Pod pod);
 
   Commands commands();
 
-  /** Until the result is closed. */
+  /** Suspends the pod's probes until the result is closed. */
   Closeable suspendProbes(Pod pod);
 }

@@ -13,7 +13,7 @@ import java.util.List;
 /**
  * Restores a snapshot into a temporary directory, compares the files with the snapshot's checksums, and deletes them.
  *
- * @param scratch on the disk of the volumes
+ * @param scratch the temporary directory, on the disk of the volumes
  */
 record Rehearsal(Examination examination, Path scratch, Homes homes) {
   /** Keeps a rehearsal away from the reserves of the disk, at which it would fail or have pods evicted. */

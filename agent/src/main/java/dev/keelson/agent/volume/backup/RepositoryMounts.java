@@ -27,7 +27,8 @@ record RepositoryMounts(Path file) {
   /**
    * Throws if the last backup to that directory went to a file system that is not mounted now.
    *
-   * @param ofOthers see {@link Handling#mount}; it counts until this node has repositories there
+   * @param ofOthers the mount point on other nodes ({@link Handling#mount}), which applies until this node has
+   *     repositories there
    */
   void require(String base, String ofOthers) throws IOException {
     var point = read().get(base);

@@ -91,13 +91,13 @@ final class Restic {
     return location.startsWith(S3) ? Optional.empty() : Optional.of(Path.of(location));
   }
 
-  /** Those of the ids that the repository has, in their order; empty if there is no repository. */
+  /** Returns the ids that the repository has, in the given order; empty if there is no repository. */
   Optional<List<String>> existing(List<String> ids) throws IOException, InterruptedException {
     var all = directory().isPresent() ? listDirectory() : listBucket();
     return all.map(found -> ids.stream().filter(id -> found.stream().anyMatch(each -> each.startsWith(id))).toList());
   }
 
-  /** Without restic, each start of which spends a fraction of a second on deriving the key. */
+  /** Avoids running restic, which at each start spends a fraction of a second on deriving the key. */
   private Optional<List<String>> listDirectory() throws IOException {
     List<String> ids;
     try (var files = Files.list(Path.of(location, "snapshots"))) {
@@ -161,7 +161,7 @@ final class Restic {
     return new Snapshot(summaries.getLast().snapshot(), exit.code() == 0, summaries.getLast().bytes());
   }
 
-  /** The snapshots that were saved with this {@link Handling#attempt}. */
+  /** Returns the snapshots that were saved with this {@link Handling#attempt}. */
   List<String> of(String attempt) throws IOException, InterruptedException {
     var json = read("snapshots", "--json", tag(attempt)).getBytes(UTF_8);
     return Stream.of(RecordJson.decode(json, Listed[].class)).map(Listed::id).toList();
@@ -195,12 +195,12 @@ final class Restic {
     return true;
   }
 
-  /** The sum of the sizes of a snapshot's files. */
+  /** Returns the total size of a snapshot's files. */
   long bytes(String id) throws IOException, InterruptedException {
     return RecordJson.decode(read("stats", "--json", id).getBytes(UTF_8), Statistics.class).bytes();
   }
 
-  /** Since 0.16. */
+  /** restic has the command since 0.16. */
   boolean hasRepairCommand() throws IOException, InterruptedException {
     return read("help").lines().anyMatch(line -> line.strip().startsWith("repair "));
   }
@@ -210,7 +210,7 @@ final class Restic {
     check(write(List.of(), arguments, Optional.empty(), _ -> { }));
   }
 
-  /** Returns whether it worked, which it does since 0.17. */
+  /** Returns whether the repair worked, which needs restic 0.17. */
   boolean repairPacks(List<String> ids) throws IOException, InterruptedException {
     for (var batch : ids.stream().gather(Gatherers.windowFixed(PACKS_AT_ONCE)).toList()) {
       var arguments = Stream.concat(Stream.of("repair", "packs"), batch.stream()).toList();

@@ -14,7 +14,7 @@ final class ResticErrors {
   static final class Unexplained extends IOException {
     private static final long serialVersionUID = 1;
 
-    /** The error that says that data was read, and is not what was written; empty if none does. */
+    /** The line of restic's output that reports corrupt data; empty if there is none. */
     final String corruption;
 
     private Unexplained(String message, Exit exit) {
@@ -34,7 +34,7 @@ final class ResticErrors {
     return exit.mentions("key does not exist", "repository does not exist") && !exit.mentions("bucket does not exist");
   }
 
-  /** For a repository of which the catalog has snapshots. */
+  /** Returns the message for a missing repository of which the catalog has snapshots. */
   static String vanished(String repository, String volume) {
     return "the repository " + repository + " has vanished; mount its disk or bring it back, or start over by deleting"
         + " what is left of it and the ConfigMap kube-system/keelson-volume-" + volume;

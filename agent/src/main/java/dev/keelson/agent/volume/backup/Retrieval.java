@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** Restores a snapshot, and tells a damaged repository from other failures. It repairs nothing. */
+/** Restores a snapshot, and distinguishes a damaged repository from other failures. It repairs nothing. */
 record Retrieval(Restic restic, Consumer<String> progress) {
   /** Restores the first of the snapshots that exists, and returns its id. May throw {@link SnapshotLost}. */
   String of(List<String> candidates, Path data) throws IOException, InterruptedException {
@@ -36,7 +36,7 @@ record Retrieval(Restic restic, Consumer<String> progress) {
           Handling.ALL_DATA));
     }
     try {
-      // restic words a missing file like a mount or a connection that has gone, so only a check can tell.
+      // restic reports a missing file like a lost mount or connection, so only a check can tell.
       var verdict = new Examination(restic, progress).of(List.of(id), "", false).verdict();
       return verdict.intact().isEmpty() ? Optional.of(new Loss(List.of(id), verdict.problem(), verdict.reread()))
           : Optional.empty();

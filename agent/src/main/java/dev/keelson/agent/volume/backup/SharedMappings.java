@@ -19,7 +19,7 @@ final class SharedMappings {
 
   private SharedMappings() {}
 
-  /** On any file system, because btrfs reports another device here than in a file's status. */
+  /** Ignores the device, because btrfs reports another device here than in a file's status. */
   static Set<Long> inodes(List<Path> cgroups) throws IOException {
     var inodes = new HashSet<Long>();
     for (var cgroup : cgroups) {

@@ -11,7 +11,10 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/** The passes of one volume's backup: while its pods run, while they are paused, and afterwards. */
+/**
+ * Runs the passes of one volume's backup: while its pods run, while they are paused, and afterwards. The job's thread
+ * owns it, and waits while the thread "backup pause" runs {@link #duringPause}.
+ */
 final class VolumeBackup {
   private final Item item;
   private final Path data;
@@ -59,7 +62,7 @@ final class VolumeBackup {
     return Optional.empty();
   }
 
-  /** restic takes its index on trust, so a new snapshot would refer to data that is gone. */
+  /** restic trusts its index, so without a check a new snapshot could refer to data that is gone. */
   private Optional<String> parent(List<String> present, Consumer<String> warn)
       throws IOException, InterruptedException {
     var result = new Examination(restic, step -> progress.accept(step + " (" + item.volume() + ")"))

@@ -8,17 +8,12 @@ public final class Content {
   private final int mode;
   private final OptionalInt owner;
 
-  /**
-   * A file of the agent's own user.
-   *
-   * @param bytes from now on never changed
-   * @param mode its permissions
-   */
+  /** Describes a file that the agent's user owns. The caller must not change {@code bytes} afterwards. */
   public Content(byte[] bytes, int mode) {
     this(bytes, mode, OptionalInt.empty());
   }
 
-  /** As above, of the user with that number, if there is one. */
+  /** Describes a file with the uid {@code owner}, if that is present. */
   public Content(byte[] bytes, int mode, OptionalInt owner) {
     this.bytes = bytes;
     this.mode = mode;

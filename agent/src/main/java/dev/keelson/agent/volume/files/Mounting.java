@@ -91,8 +91,8 @@ public record Mounting(Linux linux) {
   }
 
   /**
-   * The directories that are mounted at or below a path, as paths in their own file systems. A remote mount counts as
-   * one, because its server may not respond to the question.
+   * Returns the directories that are mounted at or below a path, as paths in their own file systems. A remote mount is
+   * assumed to be a directory, because its server may not respond.
    */
   public List<Path> directoriesShownIn(Path top) throws IOException {
     return within(top).stream().filter(mount -> mount.isRemote() || Files.isDirectory(mount.target()))

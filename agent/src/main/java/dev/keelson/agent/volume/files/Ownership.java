@@ -20,7 +20,7 @@ import java.util.function.ToIntFunction;
  * The owner of a pod's volumes.
  *
  * @param group {@code fsGroup}, to which the pod's processes belong
- * @param user whom all its containers run as, if that is one
+ * @param user the uid of the pod's containers, if they all have the same
  */
 public record Ownership(OptionalInt group, OptionalInt user) {
   private static final int SET_GROUP = 02000;
@@ -28,7 +28,6 @@ public record Ownership(OptionalInt group, OptionalInt user) {
   private static final int WRITING = 0660;
   private static final int ENTERING = 0110;
 
-  /** As a pod asks for it. */
   public static Ownership of(Pod pod) {
     var spec = pod.spec();
     var context = spec.securityContext();
@@ -53,7 +52,7 @@ public record Ownership(OptionalInt group, OptionalInt user) {
     return group.isPresent() || user.isPresent();
   }
 
-  /** Shares a volume that may have millions of files, so its pod can ask that the top directory stands for all. */
+  /** Like {@link #share}, but honours {@code fsGroupChangePolicy}, because the volume may have millions of files. */
   public void shareAsAsked(Pod pod, Path top) throws IOException {
     var policy = pod.spec().securityContext().fsGroupChangePolicy();
     if (!(policy == PodFSGroupChangePolicy.ON_ROOT_MISMATCH && isShared(top.toRealPath()))) {

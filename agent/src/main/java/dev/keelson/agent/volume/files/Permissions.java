@@ -10,15 +10,15 @@ import java.nio.file.Path;
 public final class Permissions {
   public static final int PUBLIC_DIRECTORY = 0755;
 
-  /** Of what is in it other users of the machine see nothing, whatever the files' own modes are. */
+  /** Hides the content from other users of the machine, whatever the files' own modes are. */
   public static final int PRIVATE_DIRECTORY = 0750;
 
-  /** All that chmod(2) sets; above it is the type of the file. */
+  /** The bits that chmod(2) sets; the higher ones are the file type. */
   private static final int MASK = 07777;
 
   private Permissions() {}
 
-  /** Makes a directory that is not there yet, and what is missing above it. */
+  /** Creates a directory, which must not exist, and its missing parents. */
   public static Path makeDirectory(Path directory, int mode) throws IOException {
     return set(Files.createDirectory(makeParents(directory)), mode);
   }
@@ -44,12 +44,12 @@ public final class Permissions {
     return path;
   }
 
-  /** Of a file or directory; a link is refused. */
+  /** Sets the mode of a file or directory, and refuses a symlink. */
   public static Path set(Path path, int mode) throws IOException {
     return Files.setAttribute(path, "unix:mode", mode, LinkOption.NOFOLLOW_LINKS);
   }
 
-  /** Without the type of the file. */
+  /** Returns a file's mode without its type. */
   public static int of(Path path) throws IOException {
     return (int) Files.getAttribute(path, "unix:mode", LinkOption.NOFOLLOW_LINKS) & MASK;
   }

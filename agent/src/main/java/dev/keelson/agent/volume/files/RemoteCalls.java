@@ -16,7 +16,7 @@ import java.util.concurrent.TimeoutException;
 
 /**
  * Makes system calls on file systems whose server may not respond. Such a call cannot be interrupted, and on a virtual
- * thread it would block one of the few carrier threads, and with them the agent. Any thread.
+ * thread it would block one of the few carrier threads, and with them the agent. Thread-safe.
  */
 public final class RemoteCalls {
   private final Duration timeout;
@@ -24,7 +24,6 @@ public final class RemoteCalls {
   /** Volumes with a call that is overdue. They get no further thread until it returns. */
   private final Set<Path> blocked = ConcurrentHashMap.newKeySet();
 
-  /** System calls. */
   @FunctionalInterface
   public interface Call<T> {
     T run() throws IOException;

@@ -36,18 +36,18 @@ public final class VersionedFiles {
   private final Path directory;
   private final Ownership ownership;
 
-  /** Of a directory that is there. */
+  /** The directory must exist. */
   public VersionedFiles(Path directory, Ownership ownership) {
     this.directory = directory;
     this.ownership = ownership;
   }
 
-  /** Whether a relative path begins with a name that is kept for versions and their links. */
+  /** Whether a relative path begins with a name that is reserved for versions and their links. */
   public static boolean isReserved(Path path) {
     return path.toString().startsWith(OWN_PREFIX);
   }
 
-  /** The relative path at which a {@code subPath} finds its file or directory; empty if there is none. */
+  /** Returns the relative path at which a {@code subPath} finds its file or directory; empty if there is none. */
   public static Optional<Path> locate(Path directory, Path part) {
     var path = isReserved(part.normalize()) ? part : Path.of(CURRENT).resolve(part);
     return Optional.of(path).filter(found -> Files.exists(directory.resolve(found)));
@@ -61,16 +61,16 @@ public final class VersionedFiles {
   }
 
   /**
-   * Makes these the files, and no others. Returns whether anything had to change.
+   * Replaces the directory's files with these. Returns whether anything had to change.
    *
-   * @param files by their normalized relative paths
+   * @param files the contents, by normalized relative path
    */
   public boolean write(SortedMap<String, Content> files, Instant now) throws IOException {
     boolean changed = !Files.exists(directory.resolve(CURRENT)) || !holds(files);
     if (changed) {
       replace(files, fresh(now));
     }
-    new VisibleFiles(directory).update(files.keySet()); // also if unchanged: an earlier agent may have ended here
+    new VisibleFiles(directory).update(files.keySet()); // even if unchanged: an earlier agent may have exited here
     if (changed) {
       ownership.share(directory, true);
     }

@@ -34,7 +34,7 @@ record DiskImage(Path file, Path mountPoint, Mounting mounting) {
     return mounting.isMounted(mountPoint);
   }
 
-  /** Leaves it mounted. */
+  /** Creates the image, and leaves it mounted. */
   void create(long bytes) throws IOException, InterruptedException {
     Permissions.set(Files.createFile(file), 0600);
     try {

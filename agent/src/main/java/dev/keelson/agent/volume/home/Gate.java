@@ -19,8 +19,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 
 /**
- * Finds the pods that use a local volume, and delays new ones. A pod uses a volume once it has a link to the data. Any
- * thread.
+ * Finds the pods that use a local volume, and delays new ones. A pod uses a volume once it has a link to the data.
+ * Thread-safe.
  */
 public final class Gate {
   private static final String LINKS = "volumes/kubernetes.io~local-volume";
@@ -54,8 +54,8 @@ public final class Gate {
   }
 
   /**
-   * The active pods that use the volume, once no other does. A pod that was deleted by force is no longer active, but
-   * can write until its containers have stopped; its links are removed after that.
+   * Waits until only active pods use the volume, and returns them. A force-deleted pod is no longer active, but can
+   * write until its containers have stopped; its links are removed after that.
    */
   public List<Pod> awaitUsers(String volume, Supplier<List<Pod>> active) throws IOException, InterruptedException {
     return STOP_WAIT.<List<Pod>, IOException>untilPresent(() -> {

@@ -24,9 +24,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Creates, mounts, expands and deletes the directories of local volumes. A plain home is the volume's data, so nothing
- * in it is trusted. A sized home has the data in {@code mnt/data}, limited by a project quota or by a disk image, and
- * its size in a file that is written last. A home can be renamed while it is mounted.
+ * Creates, mounts, expands and deletes the directories ("homes") of local volumes. A plain home is the volume's data,
+ * so nothing in it is trusted. A sized home has the data in {@code mnt/data}, limited by a project quota or by a disk
+ * image, and its size in a file that is written last. A home can be renamed while it is mounted. Thread-safe.
  */
 public final class Homes {
   static final String MOUNT = "mnt";
@@ -45,7 +45,7 @@ public final class Homes {
   private volatile LongUnaryOperator reserve = _ -> 0;
   private volatile Optional<Supplier<List<Pod>>> activePods = Optional.empty();
 
-  /** For a directory beside that of the pods. */
+  /** Expects the pods' directory beside {@code volumes}. */
   public Homes(Path volumes) {
     this(volumes, volumes.resolveSibling("pods"), new NativeLinux());
   }
@@ -63,7 +63,7 @@ public final class Homes {
     quotas = new ProjectQuotas(directory, linux, Tools.HERE::run);
   }
 
-  /** A real path. */
+  /** Returns the real path of the directory that contains all homes. */
   public Path directory() {
     return directory;
   }
@@ -93,7 +93,7 @@ public final class Homes {
     activePods = Optional.of(active);
   }
 
-  /** The bytes that are free, and neither reserved nor part of a quota. */
+  /** Returns the bytes that are free, and neither reserved nor part of a quota. */
   public long room() throws IOException {
     var space = mounting.linux().space(directory);
     return Math.max(0, space.bytesFree() - quotas.unused() - reserve.applyAsLong(space.bytes()));
@@ -178,7 +178,7 @@ public final class Homes {
   }
 
   /**
-   * As {@link #open}, after finishing an expansion that had to wait for earlier pods. The caller holds the gate.
+   * Like {@link #open}, but first finishes an expansion that had to wait for earlier pods. The caller holds the gate.
    *
    * @throws IOException also while those pods are terminating: a Deployment starts their successors at once, so the
    *     volume would never be unused. A pod that keeps running is not awaited, as it may be waiting for this one.
@@ -199,7 +199,7 @@ public final class Homes {
     return open(home, sized);
   }
 
-  /** Only for a sized home. It never shrinks. Takes the gate. */
+  /** Expands a sized home, and never shrinks it. Takes the gate. */
   public void expand(Path home, long bytes) throws IOException, InterruptedException {
     try (var _ = gate.block(home.getFileName().toString())) {
       open(home, true);

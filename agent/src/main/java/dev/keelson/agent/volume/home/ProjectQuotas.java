@@ -76,7 +76,7 @@ record ProjectQuotas(Path volumes, Linux linux, Runner runner) {
     }
   }
 
-  /** The bytes that volumes may still write. Data that was set aside does not grow. */
+  /** Returns the bytes that volumes may still write. Data that was set aside does not grow. */
   long unused() throws IOException {
     var projects = new HashSet<Object>();
     for (var link : OwnedFiles.entries(index())) {

@@ -31,7 +31,9 @@ public final class Jail {
 
   private final Bubblewrap bubblewrap;
 
-  /** @param directory of the agent; it may get a copy of bubblewrap */
+  /**
+   * @param directory a directory of the agent, where a copy of bubblewrap may be placed
+   */
   public Jail(Path directory) {
     this(new Bubblewrap(() -> find("bwrap"), directory));
   }
@@ -82,7 +84,7 @@ public final class Jail {
     return launch(builder);
   }
 
-  /** The path of a program, or an error that names its package. */
+  /** Returns the path of a program, or throws an error that names its package. */
   public static Path find(String program) throws IOException {
     return SearchPath.find(program, System.getenv().getOrDefault("PATH", SYSTEM_PATH)).orElseThrow(() ->
         new IOException(program + " is not installed on the node; install the package " + switch (program) {

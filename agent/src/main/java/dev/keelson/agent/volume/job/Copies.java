@@ -19,13 +19,13 @@ import java.util.TreeMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The directories of a volume's copies. Each change of role is one durable rename, under the volume's job lock. */
+/** Manages the directories of volume copies. Each change of role is one durable rename, under the volume's job lock. */
 record Copies(Homes homes, Surroundings node) {
   private static final Logger LOG = LoggerFactory.getLogger(Copies.class);
   private static final String REPLACED = ".replaced";
   /**
-   * For each volume that has left and still exists, has a file VOLUME with the name of the node that got it, and an
-   * empty VOLUME.TRANSFER for each time that it left.
+   * The directory that records moves away from this node, while the volume exists: a file VOLUME with the name of the
+   * target node, and an empty file VOLUME.TRANSFER for each move.
    */
   private static final String MOVED = ".moved";
 
@@ -57,7 +57,7 @@ record Copies(Homes homes, Surroundings node) {
     return names(REPLACED).stream().map(name -> homes.directory().resolve(REPLACED, name).toString()).toList();
   }
 
-  /** The home, or else the copy of that volume that was sealed or set aside under this name. */
+  /** Returns the home, or else the copy of that volume that was sealed or set aside under this name. */
   Path surviving(String volume, String setAside) throws IOException {
     if (!setAside.isEmpty() && (!setAside.startsWith(volume + ".") || setAside.contains("/"))) {
       throw new IOException(setAside + " is not a copy of volume " + volume);
@@ -69,7 +69,9 @@ record Copies(Homes homes, Surroundings node) {
         .orElse(homes.directory().resolve(REPLACED, setAside));
   }
 
-  /** Where volumes went. After a restore of the cluster, the store may no longer know that. */
+  /**
+   * Returns the node to which each volume was moved. After a restore of the cluster, the store may no longer know that.
+   */
   Map<String, String> movedTo() throws IOException {
     var targets = new TreeMap<String, String>();
     for (var volume : names(MOVED).stream().filter(JobRules::isLabel).toList()) {

@@ -56,7 +56,7 @@ final class JobRules {
         .contains(job.kind());
   }
 
-  /** The steps during which pods are stopped wait neither for the disk nor for work on a repository. */
+  /** Returns a job's locks. Steps that run while pods are stopped must not wait for the disk or a repository. */
   static Set<String> locks(Job job) {
     if (Set.of(Job.Kind.FORGET, Job.Kind.CHECK, Job.Kind.REHEARSE).contains(job.kind())) {
       return Set.of(DISK);

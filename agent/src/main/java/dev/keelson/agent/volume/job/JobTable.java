@@ -24,8 +24,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The running and recent jobs. Any thread; the monitor guards the table and its entries. Each job runs on its own
- * thread. Its worker "volume job timer" cancels it if nobody polls it, because its server has then gone.
+ * The running and recent jobs. Thread-safe: the monitor guards the table and its entries. Each job runs on its own
+ * thread. A worker "volume job timer" for each job cancels it when it is no longer polled, which means that its server
+ * is gone.
  */
 final class JobTable {
   private static final Logger LOG = LoggerFactory.getLogger(JobTable.class);
@@ -58,7 +59,7 @@ final class JobTable {
       this.transfer = transfer;
     }
 
-    /** Only once, so that the job can clean up. */
+    /** Interrupts the job only once, so that the job can clean up. */
     void cancel() {
       if (thread != null) {
         thread.interrupt();

@@ -19,7 +19,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The target's side of a move: an rsync daemon for each stream, whose only module is the incoming copy. */
+/**
+ * The target's side of a move: an rsync daemon for each stream, whose only module is the incoming copy. Thread-safe:
+ * the threads of requests serve streams, and those of jobs drain or stop them.
+ */
 final class Receiver {
   private static final Logger LOG = LoggerFactory.getLogger(Receiver.class);
   /** Without the chroot, the daemon would rewrite symbolic links that point out of the module. */

@@ -39,7 +39,7 @@ final class Rsync implements AutoCloseable {
       try (var output = process.getInputStream()) {
         copy(output, link.output());
       } catch (IOException _) {
-        // As above.
+        // rsync reports this too.
       }
     });
     var reader = Threads.startPlatform("rsync", () -> readMessages(progress));

@@ -17,7 +17,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 
-/** The source's side of a move. */
+/** The source's side of a move: runs rsync. Thread-safe; each job's thread calls it. */
 final class Sender {
   /** Keeps the stream in descriptors 3 and 4, and sends rsync's own output to standard error. */
   private static final String LAUNCHER = "exec /program/rsync \"$@\" 3<&0 4>&1 </dev/null >&2";

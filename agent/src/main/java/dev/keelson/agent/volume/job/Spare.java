@@ -6,10 +6,10 @@ import java.util.Optional;
 /** A copy of a volume that belongs to a transfer, and that no pod can use. */
 record Spare(String volume, String transfer, Role role) {
   enum Role {
-    /** Is being created or deleted, so its content is worthless. */
+    /** The copy is being created or deleted, so its content is worthless. */
     PARTIAL(".incoming", ".partial"),
     INCOMING(".incoming", ""),
-    /** Was in use until it was sealed. */
+    /** The copy was in use until it was sealed. */
     HELD(".held", "");
 
     final String directory;

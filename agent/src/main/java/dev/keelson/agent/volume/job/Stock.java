@@ -20,14 +20,14 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 
-/** Lists and measures the data on this node. It reads the disk only on request. */
+/** Lists and measures the volume copies on this node. It reads the disk only on request. Thread-safe. */
 final class Stock {
   private static final Duration WAIT_MAX = Duration.ofSeconds(2);
 
   private final Copies copies;
   private final ClaimUsage usage;
   private final AtomicReference<Optional<Thread>> measuring = new AtomicReference<>(Optional.empty());
-  /** Known from the API, because the content of a plain home can imitate a sized one. */
+  /** The volumes that the API shows as sized. The disk is no proof, as a plain home can imitate a sized one. */
   private final Set<String> sized = ConcurrentHashMap.newKeySet();
 
   Stock(Copies copies, InstantSource clock) {

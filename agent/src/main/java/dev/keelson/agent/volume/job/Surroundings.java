@@ -8,14 +8,14 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
-/** What jobs need from the rest of the agent. Any thread. */
+/** What jobs need from the rest of the agent. Implementations must be thread-safe. */
 public interface Surroundings {
   String nodeName();
 
   /** Reads a volume from the API, never from a cache. */
   Optional<PersistentVolume> volume(String name);
 
-  /** The pods that have not terminated. */
+  /** Returns the pods that have not terminated. */
   List<Pod> activePods();
 
   Path cgroup(Pod pod);

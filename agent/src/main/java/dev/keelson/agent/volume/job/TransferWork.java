@@ -17,7 +17,10 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 
-/** The steps of moves and restores. The caller holds the volume's job lock, and has checked that the step is due. */
+/**
+ * Runs the steps of moves and restores on the job's thread, which holds the volume's job lock and has checked that the
+ * step is due.
+ */
 final class TransferWork {
   private static final Duration SEAL_PAUSE = Duration.ofMillis(100);
 
@@ -25,7 +28,7 @@ final class TransferWork {
   private final Jail jail;
   private final Backups backups;
   private final Sender sender;
-  /** By volume. */
+  /** The receivers of incoming moves, by volume name. */
   private final Map<String, Receiver> receivers = new ConcurrentHashMap<>();
 
   TransferWork(Copies copies, Jail jail, Backups backups, long bandwidth) {

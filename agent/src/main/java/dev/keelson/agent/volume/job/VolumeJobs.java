@@ -32,7 +32,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs the jobs that servers send. Any thread. The worker "volume cleanup" cleans up after transfers that ended while
+ * Runs the jobs that servers send. Thread-safe. The worker "volume cleanup" cleans up after transfers that ended while
  * this agent was unreachable.
  */
 public final class VolumeJobs implements VolumeService, AutoCloseable {
@@ -61,9 +61,9 @@ public final class VolumeJobs implements VolumeService, AutoCloseable {
   }
 
   /**
-   * Starts. The node's pods must be known by now.
+   * Starts the cleanup worker. The node's pods must be known by now.
    *
-   * @param bandwidth of a move in bytes per second; 0 for no limit
+   * @param bandwidth the limit for a move in bytes per second; 0 for no limit
    */
   public static VolumeJobs start(Surroundings node, Homes homes, Backups backups, long bandwidth, InstantSource clock)
       throws IOException {
@@ -179,7 +179,7 @@ public final class VolumeJobs implements VolumeService, AutoCloseable {
     return Next.now();
   }
 
-  /** Looks before it takes the lock, which a backup can hold for hours. */
+  /** Checks before it takes the lock, which a backup can hold for hours. */
   private void cleanUpIfNeeded(String volume) throws IOException, InterruptedException {
     if (copies.hasMoved(volume) && read(volume).isEmpty()) {
       copies.forgetMove(volume);

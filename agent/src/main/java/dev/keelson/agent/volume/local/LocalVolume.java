@@ -17,7 +17,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
-/** PersistentVolumes of the class {@code local}: each is a directory of one node. */
+/** Builds and checks the objects of the storage class {@code local}, whose volumes are directories of one node. */
 final class LocalVolume {
   /** The provisioner's name, by which it recognizes its claims and volumes. */
   static final String PROVISIONER = VolumeAnnotations.LOCAL_PROVISIONER;
@@ -30,7 +30,7 @@ final class LocalVolume {
   private LocalVolume() {}
 
   /**
-   * The storage class. Volumes are created when the pod has a node.
+   * Returns the storage class. Volumes are created when the pod has a node.
    *
    * @param usual whether it is the default class
    */
@@ -46,7 +46,7 @@ final class LocalVolume {
     return storageClass.name().equals(CLASS);
   }
 
-  /** Whether claims get the class that name none. */
+  /** Whether it is the default storage class. */
   static boolean isUsualClass(StorageClass storageClass) {
     return storageClass.annotation(IS_USUAL).equals("true");
   }
@@ -59,7 +59,7 @@ final class LocalVolume {
         && !claim.isDeleting();
   }
 
-  /** Why no volume can be created for a claim of this class; empty if one can. */
+  /** Returns why no volume can be created for a claim of this class; empty if one can. */
   static Optional<String> obstacle(PersistentVolumeClaim claim, StorageClass storageClass) {
     var name = storageClass.name();
     var provisioner = storageClass.provisioner();
@@ -87,12 +87,11 @@ final class LocalVolume {
     return Optional.empty();
   }
 
-  /** Derived from the claim's uid, so that retries create only one volume. */
+  /** Derives the volume's name from the claim's uid, so that retries create only one volume. */
   static String name(PersistentVolumeClaim claim) {
     return "pvc-" + claim.uid();
   }
 
-  /** The volume for a claim. */
   static PersistentVolume of(PersistentVolumeClaim claim, StorageClass storageClass, String node, Path home) {
     var reclaim = storageClass.hasReclaimPolicy() ? storageClass.reclaimPolicyText() : "Delete";
     boolean sized = LocalStorage.isSized(storageClass);

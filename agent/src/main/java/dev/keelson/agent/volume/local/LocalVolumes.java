@@ -35,8 +35,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Watches claims and volumes, and creates and deletes those of this node. Any thread. The workers "local-volumes" share
- * one queue, which gives an object to only one of them at a time.
+ * Watches claims and volumes, and creates and deletes those of this node. Thread-safe. The workers "local-volumes"
+ * share one queue, which gives an object to only one of them at a time.
  */
 public final class LocalVolumes implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(LocalVolumes.class);
@@ -84,11 +84,11 @@ public final class LocalVolumes implements AutoCloseable {
   }
 
   /**
-   * Starts, and creates the storage class unless it exists.
+   * Starts the workers, which create the storage class unless it exists.
    *
-   * @param reader can read the claims of all namespaces
-   * @param node creates volumes with the node's own permissions
-   * @param random safe for several threads
+   * @param reader a client that can read the claims of all namespaces
+   * @param node a client that creates volumes with the node's own permissions
+   * @param random must be thread-safe
    */
   public static LocalVolumes start(ApiClient reader, ApiClient node, Homes homes, Host host, EventRecorder events,
       InstantSource clock, RandomGenerator random) {

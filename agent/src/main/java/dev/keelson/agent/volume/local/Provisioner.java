@@ -24,15 +24,15 @@ import java.util.Optional;
 /**
  * Creates and deletes the volumes of one node. Repeated requests have no further effect.
  *
- * @param reader can list volumes
+ * @param reader a client that can list volumes
  */
 record Provisioner(ApiClient client, ApiClient reader, String node, Homes homes, NodeRoom room, EventRecorder events) {
-  /** With a status code from here on, the request may have succeeded all the same. */
+  /** With this status code or a higher one, the request may have succeeded all the same. */
   private static final int SERVER_ERRORS = 500;
-  /** Has an empty file for each sized home whose PersistentVolume may not have been created. */
+  /** The directory with an empty file for each sized home whose PersistentVolume may not have been created. */
   private static final String PENDING = ".pending";
 
-  /** Makes the storage class, unless it is there; claims get it that name none, unless they get another already. */
+  /** Creates the storage class unless it exists, and makes it the default unless there is one. */
   void offer() {
     var classes = client.list(StorageClass.TYPE, Selection.ALL);
     if (classes.stream().noneMatch(LocalVolume::isOwnClass)) {
@@ -41,7 +41,7 @@ record Provisioner(ApiClient client, ApiClient reader, String node, Homes homes,
     }
   }
 
-  /** Makes the volume that a claim waits for. */
+  /** Creates the volume that a claim waits for. */
   void make(PersistentVolumeClaim claim) throws IOException, InterruptedException {
     if (!LocalVolume.isWanted(claim, node)) {
       return;

@@ -1,8 +1,8 @@
 /**
  * Provisions PersistentVolumes as directories of the node. They outlive pods, and are deleted with their claims.
  *
- * <p>Enter at {@link dev.keelson.agent.volume.local.LocalVolumes}. The state is in the API; the data is in a directory
- * named after the volume.
+ * <p>Start at {@link dev.keelson.agent.volume.local.LocalVolumes}. The state is in the API; the data is in a directory
+ * named after the volume. The four workers "local-volumes" run the provisioner.
  *
  * <p>Must not know: pods, and how volumes are mounted into them.
  */

@@ -19,12 +19,12 @@ public final class Deadline {
     this.end = end;
   }
 
-  /** A deadline after the given time; zero means none. */
+  /** Returns a deadline after the given time; zero means none. */
   public static Deadline in(Duration time, InstantSource clock) {
     return new Deadline(clock, time.isZero() ? Instant.MAX : clock.instant().plus(time));
   }
 
-  /** The remaining time as sockets expect it, where 0 means unlimited. */
+  /** Returns the remaining time as sockets expect it, where 0 means unlimited. */
   int millis() throws SocketTimeoutException {
     if (end.equals(Instant.MAX)) {
       return 0;
@@ -36,7 +36,7 @@ public final class Deadline {
     return (int) Math.min(left, Integer.MAX_VALUE);
   }
 
-  /** The socket's input; reads fail once the deadline has passed. */
+  /** Returns the socket's input, whose reads fail once the deadline has passed. */
   InputStream input(Socket socket) throws IOException {
     return new FilterInputStream(socket.getInputStream()) {
       @Override

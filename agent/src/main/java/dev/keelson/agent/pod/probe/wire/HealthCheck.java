@@ -17,12 +17,12 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
- * gRPC's health protocol, without TLS.
+ * A check with gRPC's health protocol, without TLS.
  *
  * @param service empty for the server as a whole
  */
 public record HealthCheck(String host, int port, String service, String agent) {
-  /** What is wrong; empty when it serves. */
+  /** Runs the check, and returns the error message, or empty if the service is serving. */
   public Optional<String> problem(Duration timeout) {
     var channel = NettyChannelBuilder.forAddress(new InetSocketAddress(host, port)).usePlaintext().directExecutor()
         .userAgent(agent).build();

@@ -50,7 +50,7 @@ public record HttpGet(String scheme, String host, int port, String target, List<
   public record Field(String name, String value) {}
 
   /**
-   * The request of a probe or hook.
+   * Builds the request of a probe or hook.
    *
    * @param agent the User-Agent, unless the headers contain one
    */

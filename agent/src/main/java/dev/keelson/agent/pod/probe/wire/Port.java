@@ -3,13 +3,13 @@ package dev.keelson.agent.pod.probe.wire;
 import dev.keelson.orchestrator.types.core.v1.Container;
 import dev.keelson.orchestrator.value.IntOrString;
 
-/** A port of a container, by number or name. */
+/** Resolves a port of a container, given by number or name. */
 public final class Port {
   private static final int MAX = 65_535;
 
   private Port() {}
 
-  /** Fails with what an event says of it. */
+  /** Returns the port number, or fails with the message for an event. */
   public static int of(IntOrString port, Container container) throws BadPort {
     int number = port.isText() ? named(port.toString(), container) : port.intValue();
     if (number < 1 || number > MAX) {
