@@ -73,10 +73,7 @@ public final class PodMemory {
     return worked ? new Initialized() : new Initializing();
   }
 
-  /**
-   * After a restart of all containers, an earlier run does not show that the init containers have completed, because
-   * they run again.
-   */
+  /** Whether the container waits in a restart of all containers, in which the init containers must run again. */
   private boolean awaitsRestart(ContainerRun main) {
     return status.containerStatuses().find(main.name())
         .filter(each -> each.state().waiting().reason().equals(RestartAll.WAITING)).isPresent();

@@ -32,7 +32,7 @@ import java.util.random.RandomGenerator;
  */
 record NodeDns(ServiceBook services, Optional<DnsSettings> settings, Optional<DnsSwitch> server,
     Optional<CompletableFuture<Void>> firstStart) {
-  /** In the data directory, while the cluster has {@code --disable=dns}. */
+  /** A marker file in the data directory that exists while the cluster has {@code --disable=dns}. */
   static final String DISABLED_FILE = "dns-disabled";
   /** How long the first pods of a node wait for its DNS. */
   private static final Duration PATIENCE = Duration.ofSeconds(15);

@@ -179,7 +179,7 @@ final class ContainerActions {
     });
   }
 
-  /** For a container in its postStart hook, the task that starts it reports the exit. */
+  /** Kills a container. If it is in its postStart hook, the task that starts it reports the exit. */
   void kill(RuntimePod pod, ContainerSpec container) {
     pod.active(container.name()).ifPresent(active -> {
       var object = pod.pod();

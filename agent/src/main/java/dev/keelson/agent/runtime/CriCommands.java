@@ -9,7 +9,7 @@ import java.util.List;
 
 /** Runs the commands of probes and hooks in the container runtime. */
 public final class CriCommands implements Commands {
-  /** As in kubelet; events do not contain more. */
+  /** Kubelet's limit for the output that events show. */
   private static final int OUTPUT_BYTES_MAX = 10 << 10;
 
   private final Cri cri;

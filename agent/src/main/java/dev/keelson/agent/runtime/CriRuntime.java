@@ -54,7 +54,7 @@ final class CriRuntime implements PodRuntime<RuntimePod> {
   /** The uids of the pods in {@link #before} that have not been tracked yet. Each is adopted only once. */
   private final Set<String> awaited = new HashSet<>();
 
-  /** By uid, the tasks of pods that are being removed: a static pod may come back with the same uid at once. */
+  /** The tasks of pods that are being removed, by uid. A static pod may come back with the same uid at once. */
   private final Map<String, PodTasks> clearing = new HashMap<>();
 
   CriRuntime(PodDependencies podDependencies, RuntimeSettings settings, Inventory before, AdmittedPods admittedPods,

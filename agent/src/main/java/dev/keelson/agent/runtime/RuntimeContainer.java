@@ -9,7 +9,7 @@ sealed interface RuntimeContainer {
   /** The number of the newest attempt that has a log; the log file is named after it. */
   int attempt();
 
-  /** Its process runs, as far as the agent knows. */
+  /** A container whose process runs, as far as the agent knows. */
   sealed interface Active extends RuntimeContainer {
     ContainerSpec spec();
 
@@ -19,7 +19,7 @@ sealed interface RuntimeContainer {
   }
 
   /**
-   * Its postStart hook has not finished.
+   * A container whose postStart hook has not finished.
    *
    * @param killAt present once it has been asked to stop
    */

@@ -5,13 +5,13 @@ import java.util.Map;
 
 /** Whether a pod has a sandbox in the runtime. */
 sealed interface SandboxState {
-  /** It has not been created yet, or it was lost or removed. */
+  /** The sandbox has not been created yet, or it was lost or removed. */
   record Absent() implements SandboxState {}
 
   /**
-   * It was created by this agent or an earlier one.
+   * The sandbox was created by this agent or an earlier one.
    *
-   * @param found by container name, the ids of containers that an earlier agent started and this one has not adopted
+   * @param found the ids of containers that an earlier agent started and this one has not adopted, by name
    */
   record Present(String id, Map<String, String> found) implements SandboxState {
     public Present {

@@ -7,7 +7,7 @@ import java.util.function.Supplier;
 /**
  * The metrics of the agent's other parts, which are read at each scrape.
  *
- * @param agent for {@code /metrics}
- * @param probes for {@code /metrics/probes}
+ * @param agent the metrics for {@code /metrics}
+ * @param probes the metrics for {@code /metrics/probes}
  */
 public record MetricSources(Supplier<List<Family>> agent, Supplier<List<Family>> probes) {}

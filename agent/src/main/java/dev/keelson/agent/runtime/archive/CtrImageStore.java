@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 /** Imports archives with containerd's client {@code ctr}, because CRI has no call for that. */
 public final class CtrImageStore implements ImageStore {
   private static final Pattern UNPACKED = Pattern.compile("unpacking (\\S+) \\(sha\\d+:");
-  /** What ctr calls an image whose archive gives a tag only. */
+  /** The name that ctr gives to an image whose archive gives a tag only. */
   private static final Pattern TAG_ONLY = Pattern.compile("import-\\d{4}-\\d\\d-\\d\\d(:.+)");
 
   private static final Duration IMPORT_MAX = Duration.ofHours(1);

@@ -167,7 +167,7 @@ public final class SandboxWork {
     }
   }
 
-  /** Without an address the pod could not be reached, and nothing would report that later. */
+  /** Removes the new sandbox if its addresses cannot be read, because the pod would be unreachable without an error. */
   private Sandbox made(Pod pod, PodSandboxConfig config, String id) throws CriFailure, InterruptedException {
     try {
       return new Sandbox(id, config, pod.spec().hostNetwork() ? settings.nodeAddresses()

@@ -76,7 +76,10 @@ public final class Containers {
     return inspect(id, false).getStatus();
   }
 
-  /** With {@code verbose}, includes the runtime's own details, such as the process ID and the OCI specification. */
+  /**
+   * Returns the status; {@code verbose} adds the runtime's own details, such as the process ID and the OCI
+   * specification.
+   */
   public ContainerStatusResponse inspect(String id, boolean verbose) throws CriFailure {
     var request = ContainerStatusRequest.newBuilder().setContainerId(id).setVerbose(verbose).build();
     return cri.call(RuntimeServiceGrpc.getContainerStatusMethod(), request);

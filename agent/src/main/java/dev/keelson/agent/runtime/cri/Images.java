@@ -38,7 +38,7 @@ public final class Images {
     return answer.hasImage() ? Optional.of(answer.getImage()) : Optional.empty();
   }
 
-  /** With {@code verbose}, includes the runtime's own details, such as the image's configuration. */
+  /** Returns the status; {@code verbose} adds the runtime's own details, such as the image's configuration. */
   public ImageStatusResponse inspect(String name, boolean verbose) throws CriFailure {
     var request = ImageStatusRequest.newBuilder().setImage(spec(name)).setVerbose(verbose).build();
     return cri.call(ImageServiceGrpc.getImageStatusMethod(), request);

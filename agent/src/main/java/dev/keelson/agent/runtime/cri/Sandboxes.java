@@ -42,7 +42,9 @@ public final class Sandboxes {
     return inspect(id, false).getStatus();
   }
 
-  /** With {@code verbose}, includes the runtime's own details, such as the process ID and the result of CNI. */
+  /**
+   * Returns the status; {@code verbose} adds the runtime's own details, such as the process ID and the result of CNI.
+   */
   public PodSandboxStatusResponse inspect(String id, boolean verbose) throws CriFailure {
     var request = PodSandboxStatusRequest.newBuilder().setPodSandboxId(id).setVerbose(verbose).build();
     return cri.call(RuntimeServiceGrpc.getPodSandboxStatusMethod(), request);

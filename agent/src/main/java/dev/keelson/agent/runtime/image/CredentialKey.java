@@ -43,7 +43,7 @@ record CredentialKey(String host, String path) {
         && IntStream.range(0, labels.length).allMatch(i -> matchesLabel(patterns[i], labels[i]));
   }
 
-  /** Not a regular expression, where a tenant's key with many asterisks could take exponential time. */
+  /** Avoids a regular expression, in which a tenant's key with many asterisks could take exponential time. */
   private static boolean matchesLabel(String pattern, String label) {
     int next = 0;
     int afterStar = -1;

@@ -27,7 +27,7 @@ import java.util.stream.Stream;
  * Thread-safe; readers take no lock, and look at the markers first, because those are removed last.
  */
 final class PullRecords {
-  /** In place of a digest: the registry has served the image without a pod's credentials. */
+  /** Replaces the digest in a record if the registry has served the image without a pod's credentials. */
   private static final String ANYONE = "*";
   private static final int LINES_MAX = 100;
 

@@ -30,11 +30,7 @@ public final class Pulls {
   private final PullRecords records;
   private final boolean verifies;
 
-  /**
-   * Reads nothing yet.
-   *
-   * @param directory for the records of pulls, which are kept even if they are not verified
-   */
+  /** Records pulls in {@code directory}, even if {@code verifies} is false. */
   public Pulls(Cri cri, PullCredentials credentials, Path directory, boolean verifies) {
     this.cri = cri;
     this.credentials = credentials;

@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Runs the hooks of a pause within the operator's limit.
  *
- * @param limit for all pre hooks together, and again for the post hooks; zero skips all hooks
+ * @param limit the time for all pre hooks together, and again for the post hooks; zero skips all hooks
  */
 record PauseHooks(PodControl pods, Duration limit) {
   static final String REMEDY = "; fix the hook, or set its on-error annotation to Continue";
