@@ -37,7 +37,7 @@ public record ContainerRun(
     return new ContainerRun(spec, next, restarts, instance, last, beforeLast, crashes, failures);
   }
 
-  ContainerRun asked(ContainerSpec now) {
+  ContainerRun withSpec(ContainerSpec now) {
     return new ContainerRun(now, state, restarts, instance, last, beforeLast, crashes, failures);
   }
 

@@ -54,14 +54,14 @@ public final class PodMachine {
   public static Step on(PodRun run, Signal signal, Instant now) {
     var mutableRun = new MutableRun(run, now);
     switch (signal) {
-      case Signal.SpecChanged(var spec) -> SpecUpdate.take(mutableRun, spec);
+      case Signal.SpecChanged(var spec) -> SpecUpdate.apply(mutableRun, spec);
       case Signal.SandboxCreated(var addresses) -> sandboxed(mutableRun, addresses);
       case Signal.ContainersFound(var names) -> Progress.containersFound(mutableRun, names);
       case Signal.PullStarted began -> Starting.pullStarted(mutableRun, began);
       case Signal.ImagePulled imagePulled -> Starting.imagePulled(mutableRun, imagePulled);
       case Signal.PullFailed refused -> Starting.pullFailed(mutableRun, refused);
       case Signal.Started began -> {
-        Starting.began(mutableRun, began);
+        Starting.containerStarted(mutableRun, began);
         SpecUpdate.catchUp(mutableRun, began.container());
       }
       case Signal.StartFailed refused -> {
@@ -77,11 +77,11 @@ public final class PodMachine {
       case Signal.ResizeNeedsRestart(var container) -> SpecUpdate.restartForResize(mutableRun, container);
       case Signal.Exited exited -> PodTermination.exited(mutableRun, exited);
       case Signal.Probed probed -> Starting.probed(mutableRun, probed);
-      case Signal.StartupProbePassed(var container) -> Starting.started(mutableRun, container);
+      case Signal.StartupProbePassed(var container) -> Starting.startupProbePassed(mutableRun, container);
       case Signal.ProbeFailed probeFailed -> PodTermination.probeFailed(mutableRun, probeFailed);
       case Signal.SandboxLost _ -> SandboxRecreation.begin(mutableRun);
-      case Signal.SandboxRemoved _ -> PodTermination.cleared(mutableRun);
-      case Signal.PodRejected refused -> PodTermination.refused(mutableRun, refused);
+      case Signal.SandboxRemoved _ -> PodTermination.sandboxRemoved(mutableRun);
+      case Signal.PodRejected refused -> PodTermination.rejected(mutableRun, refused);
       case Signal.NodeShutdown(var graceMax) -> Suspension.begin(mutableRun, graceMax);
       case Signal.Tick _ -> { }
     }
@@ -123,9 +123,9 @@ public final class PodMachine {
       switch (mutableRun.stage) {
         case Initializing _ -> Progress.initialize(mutableRun);
         case Initialized _ -> Progress.startContainers(mutableRun);
-        case Restarting restarting -> RestartAll.go(mutableRun, restarting);
-        case RecreatingSandbox recreating -> SandboxRecreation.go(mutableRun, recreating);
-        case Suspended suspended -> Suspension.go(mutableRun, suspended);
+        case Restarting restarting -> RestartAll.advance(mutableRun, restarting);
+        case RecreatingSandbox recreating -> SandboxRecreation.advance(mutableRun, recreating);
+        case Suspended suspended -> Suspension.advance(mutableRun, suspended);
         case Stopping stopping -> PodTermination.stop(mutableRun, stopping);
         case Preparing _, Ended _ -> { }
       }

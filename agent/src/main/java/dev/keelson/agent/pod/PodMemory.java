@@ -51,7 +51,7 @@ public final class PodMemory {
     var addresses = status.podIPs().stream().map(PodIP::ip).toList();
     var stage = stage(addresses, containers);
     if (stage instanceof Preparing) {
-      containers.replaceAll(each -> SandboxRecreation.anew(each, false, spec.restartPolicy()));
+      containers.replaceAll(each -> SandboxRecreation.reset(each, false, spec.restartPolicy()));
     }
     return new PodRun(spec, stage, containers, status.startTime().orElseThrow(), addresses);
   }

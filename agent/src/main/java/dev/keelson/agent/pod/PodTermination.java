@@ -32,14 +32,14 @@ import java.util.List;
 /** Handles containers that terminate by themselves, and pods that have to be stopped. */
 final class PodTermination {
   /** The least time that an evicted pod gets to stop. */
-  private static final Duration GRACE_REFUSED = Duration.ofSeconds(1);
+  private static final Duration EVICTION_GRACE_MIN = Duration.ofSeconds(1);
 
   private PodTermination() {}
 
   static void exited(MutableRun mutableRun, Signal.Exited exited) {
     mutableRun.container(exited.container()).ifPresent(run -> {
       switch (run.state()) {
-        case Running live -> after(mutableRun, ended(mutableRun, run, live, exited.end()),
+        case Running live -> afterExit(mutableRun, ended(mutableRun, run, live, exited.end()),
             run.spec().onExit(exited.end().exitCode(), mutableRun.spec.restartPolicy()), mutableRun.now);
         case Terminating(var was, _, var afterExit) -> {
           var ended = ended(mutableRun, run, was, exited.end());
@@ -47,7 +47,7 @@ final class PodTermination {
             case STAY_TERMINATED -> mutableRun.put(ended.in(new Terminated()));
             case REPLACEMENT -> mutableRun.put(ended.in(new RestartBackOff(mutableRun.now)));
             // The backoff counts from the previous exit, so a container that rarely fails restarts at once.
-            case RETRY -> after(mutableRun, ended, afterProbe(mutableRun, run, exited.end().exitCode()),
+            case RETRY -> afterExit(mutableRun, ended, afterProbe(mutableRun, run, exited.end().exitCode()),
                 run.last().map(Termination::finishedAt).orElse(mutableRun.now));
           }
         }
@@ -72,7 +72,7 @@ final class PodTermination {
   }
 
   /** Applies the restart action after an exit. The backoff counts from {@code since}. */
-  private static void after(MutableRun mutableRun, ContainerRun run, RestartAction action, Instant since) {
+  private static void afterExit(MutableRun mutableRun, ContainerRun run, RestartAction action, Instant since) {
     switch (mutableRun.stage instanceof Stopping ? RestartAction.NONE : action) {
       case NONE -> mutableRun.put(run.in(new Terminated()));
       case RESTART -> backOff(mutableRun, run, since);
@@ -109,10 +109,10 @@ final class PodTermination {
     });
   }
 
-  static void refused(MutableRun mutableRun, Signal.PodRejected refused) {
+  static void rejected(MutableRun mutableRun, Signal.PodRejected refused) {
     var failure = new FailedByNode(refused.reason(), refused.message());
     var grace = Collections.min(List.of(refused.graceMax(), mutableRun.spec.grace()));
-    var killAt = mutableRun.now.plus(Collections.max(List.of(grace, GRACE_REFUSED)));
+    var killAt = mutableRun.now.plus(Collections.max(List.of(grace, EVICTION_GRACE_MIN)));
     switch (mutableRun.stage) {
       case Preparing _ when mutableRun.containers.stream().noneMatch(ContainerRun::hasRun) ->
           end(mutableRun, new FailedByNode(refused.reason(), "Pod was rejected: " + refused.message()));
@@ -141,7 +141,7 @@ final class PodTermination {
    * @return whether all have stopped
    */
   static boolean stopContainers(MutableRun mutableRun, Instant killAt) {
-    mutableRun.containers.replaceAll(PodTermination::giveUp);
+    mutableRun.containers.replaceAll(PodTermination::cancelStart);
     var first = mutableRun.containers.stream().filter(run -> !run.is(ContainerRole.SIDECAR)).toList();
     first.forEach(run -> stopContainer(mutableRun, run, killAt));
     if (first.stream().anyMatch(PodTermination::isBusy)) {
@@ -157,7 +157,7 @@ final class PodTermination {
   }
 
   /** Cancels a pending start or restart. */
-  private static ContainerRun giveUp(ContainerRun run) {
+  private static ContainerRun cancelStart(ContainerRun run) {
     return switch (run.state()) {
       case Idle _, PullingImage _, ImagePullFailed _, ImagePullBackOff _, CreateFailed _, RestartBackOff _ ->
           run.in(run.last().isPresent() ? new Terminated() : new Idle());
@@ -207,7 +207,7 @@ final class PodTermination {
     mutableRun.actions.add(new Action.RemoveSandbox());
   }
 
-  static void cleared(MutableRun mutableRun) {
+  static void sandboxRemoved(MutableRun mutableRun) {
     if (mutableRun.stage instanceof Ended(var cause, _)) {
       mutableRun.stage = new Ended(cause, true);
     }

@@ -108,7 +108,7 @@ final class Progress {
         mutableRun.put(run.in(
             new ImagePullBackOff(failed.image(), failed.message(), mutableRun.now.plus(run.failures().delay()))));
       }
-      case CreateFailed failed when Starting.wasMade(failed.reason()) ->
+      case CreateFailed failed when Starting.wasCreated(failed.reason()) ->
           PodTermination.backOff(mutableRun, run, mutableRun.now);
       case ImagePullFailed _, ImagePullBackOff _, CreateFailed _ -> Starting.pullImage(mutableRun, run);
       case RestartBackOff _ ->

@@ -43,7 +43,7 @@ public final class RestartAll {
     mutableRun.stage = new Restarting(until);
   }
 
-  static void go(MutableRun mutableRun, Restarting restarting) {
+  static void advance(MutableRun mutableRun, Restarting restarting) {
     var affected = mutableRun.containers.stream().filter(run -> !run.is(ContainerRole.EPHEMERAL)).toList();
     affected.forEach(run -> reset(mutableRun, run));
     if (affected.stream().noneMatch(PodTermination::isBusy) && Progress.isDue(restarting.until(), mutableRun.now)) {

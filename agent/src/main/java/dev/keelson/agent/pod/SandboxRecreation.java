@@ -28,7 +28,7 @@ final class SandboxRecreation {
     }
   }
 
-  static void go(MutableRun mutableRun, RecreatingSandbox recreating) {
+  static void advance(MutableRun mutableRun, RecreatingSandbox recreating) {
     if (!PodTermination.stopContainers(mutableRun, recreating.killAt())) {
       return;
     }
@@ -40,7 +40,7 @@ final class SandboxRecreation {
       return;
     }
     boolean all = rules.contains(RestartAction.RESTART_ALL_CONTAINERS);
-    mutableRun.containers.replaceAll(run -> anew(run, all, mutableRun.spec.restartPolicy()));
+    mutableRun.containers.replaceAll(run -> reset(run, all, mutableRun.spec.restartPolicy()));
     mutableRun.addresses = List.of();
     mutableRun.stage = new Preparing();
     mutableRun.actions.add(new Action.CreateSandbox());
@@ -52,7 +52,7 @@ final class SandboxRecreation {
    *
    * @param all whether a rule restarts all containers, even completed ones
    */
-  static ContainerRun anew(ContainerRun run, boolean all, RestartPolicy policy) {
+  static ContainerRun reset(ContainerRun run, boolean all, RestartPolicy policy) {
     boolean kept = switch (run.spec().role()) {
       case INIT, SIDECAR -> false;
       case MAIN -> !all && run.isDone()

@@ -29,11 +29,11 @@ import dev.keelson.agent.pod.spec.RunSpec;
 final class SpecUpdate {
   private SpecUpdate() {}
 
-  static void take(MutableRun mutableRun, RunSpec spec) {
+  static void apply(MutableRun mutableRun, RunSpec spec) {
     mutableRun.spec = spec;
     for (var asked : spec.containers()) {
       mutableRun.container(asked.name()).ifPresentOrElse(
-          run -> take(mutableRun, run, asked), () -> join(mutableRun, ContainerRun.of(asked)));
+          run -> apply(mutableRun, run, asked), () -> addEphemeral(mutableRun, ContainerRun.of(asked)));
     }
     if (spec.deleting()) {
       delete(mutableRun);
@@ -41,35 +41,35 @@ final class SpecUpdate {
   }
 
   /** Only ephemeral containers can be added to an existing pod. */
-  private static void join(MutableRun mutableRun, ContainerRun run) {
+  private static void addEphemeral(MutableRun mutableRun, ContainerRun run) {
     if (run.is(ContainerRole.EPHEMERAL) && !(mutableRun.stage instanceof Ended)) {
       mutableRun.containers.add(run);
     }
   }
 
-  private static void take(MutableRun mutableRun, ContainerRun run, ContainerSpec asked) {
+  private static void apply(MutableRun mutableRun, ContainerRun run, ContainerSpec asked) {
     if (run.spec().image().equals(asked.image())) {
-      mutableRun.put(run.asked(asked));
+      mutableRun.put(run.withSpec(asked));
     } else if (!(run.state() instanceof Creating)) {
-      mutableRun.put(otherImage(mutableRun, run.asked(asked)));
+      mutableRun.put(imageChanged(mutableRun, run.withSpec(asked)));
     }
   }
 
   /** Applies a change of the image that was deferred while the container was being created. */
   static void catchUp(MutableRun mutableRun, String container) {
     mutableRun.spec.containers().stream().filter(asked -> asked.name().equals(container)).forEach(
-        asked -> mutableRun.container(container).ifPresent(run -> take(mutableRun, run, asked)));
+        asked -> mutableRun.container(container).ifPresent(run -> apply(mutableRun, run, asked)));
   }
 
   /** The pod's image may have been changed while no agent was running. */
   static void imageFound(MutableRun mutableRun, Signal.ImageFound found) {
     mutableRun.container(found.container())
         .filter(run -> run.state() instanceof Running && !run.spec().image().equals(found.image()))
-        .ifPresent(run -> mutableRun.put(otherImage(mutableRun, run)));
+        .ifPresent(run -> mutableRun.put(imageChanged(mutableRun, run)));
   }
 
   /** Handles a new image: a running container is replaced, and one in backoff is retried at once. */
-  private static ContainerRun otherImage(MutableRun mutableRun, ContainerRun run) {
+  private static ContainerRun imageChanged(MutableRun mutableRun, ContainerRun run) {
     return switch (run.state()) {
       case Running live -> replace(mutableRun, run, live, "definition changed, will be restarted");
       case ImagePullFailed _, ImagePullBackOff _, CreateFailed _, RestartBackOff _ ->

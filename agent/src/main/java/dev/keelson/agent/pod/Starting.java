@@ -83,7 +83,7 @@ final class Starting {
         mutableRun.event(run, "Created", "Created container: " + run.name());
         var how = Termination.failedToStart(refused.message(), mutableRun.now,
             refused.instance().map(Instance::id).orElse(""));
-        ends(mutableRun, run.failedToStart(how, refused.instance()), RUN_FAILED, refused.message());
+        failStart(mutableRun, run.failedToStart(how, refused.instance()), RUN_FAILED, refused.message());
       } else {
         mutableRun.put(run.in(new CreateFailed(refused.reason(), refused.message(), mutableRun.now.plus(RETRY))));
       }
@@ -102,12 +102,12 @@ final class Starting {
       mutableRun.warn(run, "FailedPostStartHook", "PostStartHook failed");
       mutableRun.event(run, "Killing", "FailedPostStartHook");
       var how = Termination.of(failed.end(), mutableRun.now, mutableRun.now, failed.instance().id());
-      ends(mutableRun, run.failedToStart(how, Optional.of(failed.instance())), HOOK_FAILED, failed.message());
+      failStart(mutableRun, run.failedToStart(how, Optional.of(failed.instance())), HOOK_FAILED, failed.message());
     });
   }
 
   /** A failed start counts as a start and an exit, and is retried like a crash. */
-  private static void ends(MutableRun mutableRun, ContainerRun ended, String reason, String message) {
+  private static void failStart(MutableRun mutableRun, ContainerRun ended, String reason, String message) {
     int exitCode = ended.last().orElseThrow().exitCode();
     switch (ended.spec().onExit(exitCode, mutableRun.spec.restartPolicy())) {
       case NONE -> mutableRun.put(ended.in(new Terminated()));
@@ -117,7 +117,7 @@ final class Starting {
   }
 
   /** Whether a container that failed to start for this reason had been created. */
-  static boolean wasMade(String reason) {
+  static boolean wasCreated(String reason) {
     return reason.equals(RUN_FAILED) || reason.equals(HOOK_FAILED);
   }
 
@@ -127,7 +127,7 @@ final class Starting {
   }
 
   /** A container without a readiness probe is ready as soon as it runs. */
-  static void began(MutableRun mutableRun, Signal.Started began) {
+  static void containerStarted(MutableRun mutableRun, Signal.Started began) {
     mutableRun.container(began.container()).filter(run -> run.state() instanceof Creating).ifPresent(run -> {
       var ready = !run.spec().definition().hasReadinessProbe();
       var started = !run.spec().definition().hasStartupProbe();
@@ -145,7 +145,7 @@ final class Starting {
     return mutableRun.now;
   }
 
-  static void started(MutableRun mutableRun, String container) {
+  static void startupProbePassed(MutableRun mutableRun, String container) {
     mutableRun.container(container).ifPresent(run -> {
       if (run.state() instanceof Running live) {
         mutableRun.put(run.in(new Running(live.startedAt(), true, live.ready())));

@@ -40,7 +40,7 @@ final class Suspension {
   }
 
   /** An interrupted container has not finished its work, even if it exits with code 0. */
-  static void go(MutableRun mutableRun, Suspended suspended) {
+  static void advance(MutableRun mutableRun, Suspended suspended) {
     if (PodTermination.stopContainers(mutableRun, suspended.killAt())) {
       mutableRun.addresses = List.of();
     }

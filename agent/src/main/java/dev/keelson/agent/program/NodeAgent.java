@@ -184,11 +184,11 @@ final class NodeAgent {
     var podGroups = cgroups.open(cri, machine);
     var pressures = new AtomicReference<Set<Pressure>>(Set.of());
     var selfTest = new NodeSelfTest(settings, readiness, events);
-    var vitals = parts.add(RuntimeHealth.open(cri, pressures::get, readiness));
+    var health = parts.add(RuntimeHealth.open(cri, pressures::get, readiness));
     var devices = new NodeDevices(settings, parts, metrics);
     var fenced = parts.add(NodeFencing.open(settings.name(), life.flags(), podGroups, client, events));
-    var heartbeats = register(machine, runtime, allocatable, vitals, events, devices.plugins(), fenced);
-    vitals.start(heartbeats::reportNow, new DiskProbe(settings.data()));
+    var heartbeats = register(machine, runtime, allocatable, health, events, devices.plugins(), fenced);
+    health.start(heartbeats::reportNow, new DiskProbe(settings.data()));
     var nodes = watchNodes(heartbeats);
     var names = NodeDns.start(settings, offline.client(cluster), random, readiness, parts);
     var equipment = equipment(cri, allocatable, podGroups, devices, fenced);
@@ -199,7 +199,7 @@ final class NodeAgent {
     var statics = parts.add(new StaticPods(settings.manifests(), settings.name(), mirrors, ForwardClock.SYSTEM));
     life.started();
     archives.awaitImported();
-    var admission = new PreemptingAdmission(life.guard(gate(nodes, vitals, devices)), nodes, settings.name());
+    var admission = new PreemptingAdmission(life.guard(gate(nodes, health, devices)), nodes, settings.name());
     var node = parts.add(PodNode.start(equipment, place, new PodNode.Dependencies(
         offline.reports(statics.reports(reports::offer)), events, admission, ForwardClock.SYSTEM, fault::complete)));
     life.supervise(new NodeShutdown(new PodShutdown(node, cri), readiness, reports, () -> ownNode(nodes),
@@ -228,7 +228,7 @@ final class NodeAgent {
       pressures.set(now);
       heartbeats.reportNow();
     }, parts, metrics);
-    startServer(cri, pods, upkeep.figures(machine, parts), podGroups.driver(), nodes, equipment, jobs);
+    startServer(cri, pods, upkeep.stats(machine, parts), podGroups.driver(), nodes, equipment, jobs);
   }
 
   private boolean awaitCluster(Heartbeats heartbeats, Reports reports, PodDependencies equipment,
@@ -272,12 +272,12 @@ final class NodeAgent {
   }
 
   private Heartbeats register(LinuxMachine machine, VersionResponse runtime, Map<String, String> allocatable,
-      RuntimeHealth vitals, EventRecorder events, DevicePlugins plugins, FencedPods fenced) throws IOException {
+      RuntimeHealth health, EventRecorder events, DevicePlugins plugins, FencedPods fenced) throws IOException {
     var info = new NodeInfo(settings.name(), settings.addresses(), settings.external().texts(),
         machine.capacity(settings.limits().podsMax()), settings.labels(), settings.taints(), settings.providerId(),
         machine.machine(nameAndVersion(runtime), KUBELET_VERSION));
     var heartbeats = parts.add(Heartbeats.start(client,
-        new LiveNode(info, allocatable, machine.ids(), settings.port(), vitals, events, plugins::counts),
+        new LiveNode(info, allocatable, machine.ids(), settings.port(), health, events, plugins::counts),
         new StoredRegistration(settings.data(), new RemovedNodes(client), new MachineRouting(List.of())::has,
             fault::completeExceptionally),
         fenced, ForwardClock.SYSTEM, random));
@@ -371,14 +371,14 @@ final class NodeAgent {
   }
 
   /** While the node object is unknown, the checks that need it are skipped. */
-  private PodAdmission gate(TypedInformer<Node> nodes, RuntimeHealth vitals, NodeDevices devices) {
+  private PodAdmission gate(TypedInformer<Node> nodes, RuntimeHealth health, NodeDevices devices) {
     boolean confines = AppArmor.isEnabled(MachinePaths.USUAL.sys());
     return (running, pod) -> OperatingSystem.refusal(pod)
         .or(() -> devices.refusal(running, pod))
         .or(() -> ownNode(nodes).map(node -> devices.remainder(node, pod))
-            .flatMap(node -> AdmissionChecks.refusal(node, running, pod, vitals.pressures())))
+            .flatMap(node -> AdmissionChecks.refusal(node, running, pod, health.pressures())))
         .or(() -> settings.limits().sysctls().refusal(pod))
-        .or(() -> vitals.hasGroupsPolicy().flatMap(supported -> GroupsPolicy.refusal(supported, pod)))
+        .or(() -> health.hasGroupsPolicy().flatMap(supported -> GroupsPolicy.refusal(supported, pod)))
         .or(() -> AppArmor.refusal(confines, pod))
         .map(refusal -> new Signal.PodRejected(refusal.reason(), refusal.message()));
   }
@@ -411,7 +411,7 @@ final class NodeAgent {
     }
   }
 
-  private void startServer(Cri cri, RuntimePods pods, StatsProvider figures, CgroupDriver driver,
+  private void startServer(Cri cri, RuntimePods pods, StatsProvider stats, CgroupDriver driver,
       TypedInformer<Node> nodes, PodDependencies equipment, VolumeService jobs) throws IOException {
     var volumes = equipment.volumes();
     var credentials = new ServingIdentity(settings);
@@ -424,7 +424,7 @@ final class NodeAgent {
     if (access.own() instanceof MemberTransport member) {
       metrics.add(member::metrics);
     }
-    var server = parts.add(NodeServer.open(serverSettings, client, pods, new CriStreams(cri), figures,
+    var server = parts.add(NodeServer.open(serverSettings, client, pods, new CriStreams(cri), stats,
         new MetricSources(metrics::all, equipment.prober()::metrics),
         NodeAccess.peerProbes(settings, nodes.lister())::probe, jobs,
         new UpgradeHandler(parts.add(LocalUpgrades.ofThisProcess()), access.own()), ForwardClock.SYSTEM));

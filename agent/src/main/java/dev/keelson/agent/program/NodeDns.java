@@ -35,7 +35,7 @@ record NodeDns(ServiceBook services, Optional<DnsSettings> settings, Optional<Dn
   /** A marker file in the data directory that exists while the cluster has {@code --disable=dns}. */
   static final String DISABLED_FILE = "dns-disabled";
   /** How long the first pods of a node wait for its DNS. */
-  private static final Duration PATIENCE = Duration.ofSeconds(15);
+  private static final Duration FIRST_START_WAIT = Duration.ofSeconds(15);
 
   static NodeDns start(AgentSettings agent, ApiClient client, RandomGenerator random, Readiness readiness,
       Closer parts) throws IOException, InterruptedException {
@@ -83,6 +83,6 @@ record NodeDns(ServiceBook services, Optional<DnsSettings> settings, Optional<Dn
   /** Waits until pods can resolve services, unless the server of an earlier agent does that already. */
   void awaitFirstStart(CompletableFuture<Void> redirected) {
     firstStart.ifPresent(ready -> CompletableFuture.allOf(ready, redirected)
-        .completeOnTimeout(null, PATIENCE.toMillis(), TimeUnit.MILLISECONDS).join());
+        .completeOnTimeout(null, FIRST_START_WAIT.toMillis(), TimeUnit.MILLISECONDS).join());
   }
 }

@@ -77,7 +77,7 @@ final class NodeMaintenance {
     return settings.containers().options().collection(logs, settings.data().resolve("reserve"));
   }
 
-  StatsProvider figures(LinuxMachine machine, Closer parts) {
+  StatsProvider stats(LinuxMachine machine, Closer parts) {
     var about = new NodeStatsProvider.About(
         settings.name(), MachinePaths.USUAL.proc(), machine.processors(), machine.memoryBytes(),
         ForwardClock.SYSTEM.instant());

@@ -17,11 +17,11 @@ import java.util.Set;
 final class AdmittedPods {
   private static final Duration POLL = Duration.ofMillis(200);
   /** How long to wait beyond its grace period for a victim that cannot be killed. */
-  private static final Duration KILL_PATIENCE = Duration.ofSeconds(15);
+  private static final Duration KILL_WAIT = Duration.ofSeconds(15);
 
   private final PodAdmission podAdmission;
   private final SignalSender signalSender;
-  private final Set<RuntimePod> taken = new LinkedHashSet<>();
+  private final Set<RuntimePod> admitted = new LinkedHashSet<>();
   /** Preempted pods that have not ended, with the time until which they are waited for. */
   private final Map<RuntimePod, Instant> victims = new HashMap<>();
   /** Accepted pods that count on resources which a victim may still use. */
@@ -34,7 +34,7 @@ final class AdmittedPods {
 
   /** Adds a pod that ran before this process started, without admission. */
   void keep(RuntimePod pod) {
-    taken.add(pod);
+    admitted.add(pod);
   }
 
   /**
@@ -43,7 +43,7 @@ final class AdmittedPods {
    * @param retry runs on the loop when a waiting pod should try again
    */
   boolean admit(RuntimePod pod, Runnable retry) {
-    if (!taken.contains(pod) && !take(pod)) {
+    if (!admitted.contains(pod) && !take(pod)) {
       return false;
     }
     victims.entrySet().removeIf(victim -> isOver(victim.getKey()) || signalSender.now().isAfter(victim.getValue()));
@@ -59,34 +59,34 @@ final class AdmittedPods {
     if (victims.containsKey(pod)) {
       return false;
     }
-    taken.removeIf(AdmittedPods::isOver);
-    var running = taken.stream().map(RuntimePod::pod).toList();
+    admitted.removeIf(AdmittedPods::isOver);
+    var running = admitted.stream().map(RuntimePod::pod).toList();
     var chosen = podAdmission.victims(running, pod.pod());
     var refused = podAdmission.refusal(running.stream().filter(other -> !chosen.contains(other)).toList(), pod.pod());
     if (refused.isPresent()) {
       signalSender.soon(pod, refused.get());
       return false;
     }
-    taken.stream().filter(other -> chosen.contains(other.pod())).toList().forEach(this::preempt);
-    taken.add(pod);
+    admitted.stream().filter(other -> chosen.contains(other.pod())).toList().forEach(this::preempt);
+    admitted.add(pod);
     waiting.add(pod);
     return true;
   }
 
   /** Admits a new size, or says why not. A critical pod preempts others for it. */
   Optional<PendingResize> resize(RuntimePod pod, Pod resized) {
-    taken.removeIf(AdmittedPods::isOver);
-    var others = taken.stream().filter(other -> !other.equals(pod)).map(RuntimePod::pod).toList();
+    admitted.removeIf(AdmittedPods::isOver);
+    var others = admitted.stream().filter(other -> !other.equals(pod)).map(RuntimePod::pod).toList();
     var refused = podAdmission.resizeRefusal(others, pod.pod(), resized);
     var chosen = refused.isPresent() ? podAdmission.victims(others, resized) : List.<Pod>of();
-    taken.stream().filter(other -> chosen.contains(other.pod())).toList().forEach(this::preempt);
+    admitted.stream().filter(other -> chosen.contains(other.pod())).toList().forEach(this::preempt);
     return chosen.isEmpty() ? refused : Optional.empty();
   }
 
   private void preempt(RuntimePod victim) {
     var grace = victim.run().spec().grace();
-    taken.remove(victim);
-    victims.put(victim, signalSender.now().plus(grace).plus(KILL_PATIENCE));
+    admitted.remove(victim);
+    victims.put(victim, signalSender.now().plus(grace).plus(KILL_WAIT));
     signalSender.soon(victim,
         new Signal.PodRejected(Signal.PodRejected.PREEMPTING, "Preempted in order to admit critical pod", grace));
   }

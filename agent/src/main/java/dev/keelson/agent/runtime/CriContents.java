@@ -40,7 +40,7 @@ public record CriContents(Cri cri, Path logs, String pauseImage, Supplier<Set<St
     T run() throws CriFailure;
   }
 
-  private static <T> T asked(Call<T> call) throws IOException {
+  private static <T> T call(Call<T> call) throws IOException {
     try {
       return call.run();
     } catch (CriFailure failed) {
@@ -50,12 +50,12 @@ public record CriContents(Cri cri, Path logs, String pauseImage, Supplier<Set<St
 
   /** Returns the ids of all sandboxes, including stopped ones. */
   public Set<String> sandboxIds() throws IOException {
-    return asked(() -> cri.sandboxes().list().stream().map(PodSandbox::getId).collect(Collectors.toSet()));
+    return call(() -> cri.sandboxes().list().stream().map(PodSandbox::getId).collect(Collectors.toSet()));
   }
 
   @Override
   public List<KeptContainer> containers() throws IOException {
-    return asked(() -> cri.containers().list().stream().map(this::kept).toList());
+    return call(() -> cri.containers().list().stream().map(this::kept).toList());
   }
 
   private KeptContainer kept(Container container) {
@@ -78,14 +78,14 @@ public record CriContents(Cri cri, Path logs, String pauseImage, Supplier<Set<St
 
   @Override
   public List<KeptSandbox> sandboxes() throws IOException {
-    return asked(() -> cri.sandboxes().list().stream().map(sandbox -> new KeptSandbox(sandbox.getId(),
+    return call(() -> cri.sandboxes().list().stream().map(sandbox -> new KeptSandbox(sandbox.getId(),
         sandbox.getMetadata().getUid(), sandbox.getState() == PodSandboxState.SANDBOX_READY,
         Instant.EPOCH.plusNanos(sandbox.getCreatedAt()))).toList());
   }
 
   @Override
   public List<KeptImage> images() throws IOException {
-    return asked(() -> cri.images().list().stream().map(this::kept).toList());
+    return call(() -> cri.images().list().stream().map(this::kept).toList());
   }
 
   private KeptImage kept(Image image) {
@@ -97,7 +97,7 @@ public record CriContents(Cri cri, Path logs, String pauseImage, Supplier<Set<St
   @Override
   public Map<String, Footprint> layers() throws IOException {
     var layers = new HashMap<String, Footprint>();
-    for (var stats : asked(() -> cri.containers().stats())) {
+    for (var stats : call(() -> cri.containers().stats())) {
       var layer = stats.getWritableLayer();
       layers.put(stats.getAttributes().getId(),
           new Footprint(layer.getUsedBytes().getValue(), layer.getInodesUsed().getValue()));
@@ -107,7 +107,7 @@ public record CriContents(Cri cri, Path logs, String pauseImage, Supplier<Set<St
 
   @Override
   public void removeContainer(String id) throws IOException {
-    asked(() -> {
+    call(() -> {
       cri.containers().remove(id);
       return id;
     });
@@ -115,7 +115,7 @@ public record CriContents(Cri cri, Path logs, String pauseImage, Supplier<Set<St
 
   @Override
   public void removeSandbox(String id) throws IOException {
-    asked(() -> {
+    call(() -> {
       cri.sandboxes().stopAndRemove(id);
       return id;
     });
@@ -123,7 +123,7 @@ public record CriContents(Cri cri, Path logs, String pauseImage, Supplier<Set<St
 
   @Override
   public void removeImage(String id) throws IOException {
-    asked(() -> {
+    call(() -> {
       cri.images().remove(id);
       return id;
     });
@@ -131,7 +131,7 @@ public record CriContents(Cri cri, Path logs, String pauseImage, Supplier<Set<St
 
   @Override
   public void reopenLog(String containerId) throws IOException {
-    asked(() -> {
+    call(() -> {
       cri.containers().reopenLog(containerId);
       return containerId;
     });

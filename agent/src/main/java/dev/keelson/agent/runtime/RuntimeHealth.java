@@ -61,9 +61,9 @@ public final class RuntimeHealth implements NodeHealth, AutoCloseable {
 
   /** Checks the runtime at once, so that a healthy node stays ready when its agent restarts. */
   public static RuntimeHealth open(Cri cri, Supplier<Set<Pressure>> pressures, Readiness readiness) {
-    var vitals = new RuntimeHealth(cri, pressures, readiness);
-    vitals.ask();
-    return vitals;
+    var health = new RuntimeHealth(cri, pressures, readiness);
+    health.queryRuntime();
+    return health;
   }
 
   /**
@@ -81,7 +81,7 @@ public final class RuntimeHealth implements NodeHealth, AutoCloseable {
 
   private Next check() {
     var before = status.problems();
-    readiness.watch("the container runtime", STALL, this::ask);
+    readiness.watch("the container runtime", STALL, this::queryRuntime);
     if (!before.equals(status.problems())) {
       changed.run();
     }
@@ -89,7 +89,7 @@ public final class RuntimeHealth implements NodeHealth, AutoCloseable {
     return Next.after(status.problems().isEmpty() ? PERIOD : PERIOD_TROUBLED);
   }
 
-  private void ask() {
+  private void queryRuntime() {
     try {
       var state = new RuntimeState(cri.verboseStatus());
       status = new Status(state.problems(), state.handlers(), Optional.of(state.hasGroupsPolicy()));

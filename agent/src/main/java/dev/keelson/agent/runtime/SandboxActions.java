@@ -48,7 +48,7 @@ final class SandboxActions {
       find(pod);
       return;
     }
-    if (!admittedPods.admit(pod, () -> again(pod))) {
+    if (!admittedPods.admit(pod, () -> retry(pod))) {
       return;
     }
     var object = pod.pod();
@@ -62,11 +62,11 @@ final class SandboxActions {
         var sandbox = sandboxes.make(object, attempt);
         pod.taskState.sandboxRefusals = 0;
         pod.taskState.sandbox = Optional.of(sandbox);
-        signalSender.then(pod, () -> made(pod, sandbox));
+        signalSender.then(pod, () -> created(pod, sandbox));
       } catch (FencingFailure failed) {
         showFencing(pod, Optional.of(failed));
         signalSender.warn(pod, failed.reason(), failed.text());
-        signalSender.after(RETRY, () -> again(pod));
+        signalSender.after(RETRY, () -> retry(pod));
       } catch (AllocationFailure failed) {
         notAllocated(pod, failed);
       } catch (SandboxWork.SandboxFailure failed) {
@@ -76,10 +76,10 @@ final class SandboxActions {
         }
         signalSender.warn(pod, failed.reason(), failed.text());
         var delay = failed.isRefusedByRuntime() ? backoff(pod.taskState.sandboxRefusals++) : RETRY;
-        signalSender.after(delay, () -> again(pod));
+        signalSender.after(delay, () -> retry(pod));
       } catch (RuntimeException | StackOverflowError broken) {
         signalSender.warn(pod, "FailedCreatePodSandBox", "Failed to create pod sandbox: " + broken);
-        signalSender.after(RETRY, () -> again(pod));
+        signalSender.after(RETRY, () -> retry(pod));
       }
     });
   }
@@ -102,7 +102,7 @@ final class SandboxActions {
     if (failures > 1) {
       signalSender.warn(pod, "FailedAllocateDevices", "Waiting for devices: " + failed.text());
     }
-    signalSender.after(UNALLOCATED.after(failures), () -> again(pod));
+    signalSender.after(UNALLOCATED.after(failures), () -> retry(pod));
   }
 
   /** Returns 5, 5, 10, 20 and then 30 seconds. */
@@ -124,7 +124,7 @@ final class SandboxActions {
         signalSender.then(pod, () -> found(pod, sandbox));
       } catch (SandboxWork.SandboxFailure failed) {
         boolean lost = sandboxes.isLost(id);
-        signalSender.after(lost ? Duration.ZERO : RETRY, () -> unfound(pod, id, lost));
+        signalSender.after(lost ? Duration.ZERO : RETRY, () -> inspectionFailed(pod, id, lost));
       }
     });
   }
@@ -132,12 +132,12 @@ final class SandboxActions {
   /** The periodic check may have found the sandbox lost meanwhile, and the pod may be waiting for its next one. */
   private void found(RuntimePod pod, Sandbox sandbox) {
     if (pod.hasSandbox(sandbox.id())) {
-      made(pod, sandbox);
+      created(pod, sandbox);
     }
   }
 
   /** Retries unless the sandbox is known to be lost, because a brief runtime outage says nothing about the pod. */
-  private void unfound(RuntimePod pod, String id, boolean lost) {
+  private void inspectionFailed(RuntimePod pod, String id, boolean lost) {
     if (pod.run().hasEnded() || !pod.hasSandbox(id)) {
       return;
     }
@@ -151,13 +151,13 @@ final class SandboxActions {
     }
   }
 
-  private void again(RuntimePod pod) {
+  private void retry(RuntimePod pod) {
     if (!pod.run().hasEnded() && !pod.isGone()) {
       prepare(pod);
     }
   }
 
-  private void made(RuntimePod pod, Sandbox sandbox) {
+  private void created(RuntimePod pod, Sandbox sandbox) {
     if (pod.isGone() || pod.run().hasEnded()) {
       return; // The queued task that removes the pod also removes this sandbox.
     }

@@ -25,7 +25,7 @@ final class Attachment {
   private static final Duration PAUSE = Duration.ofMillis(100);
 
   /** A busy runtime needs a second to notice an exit. A container that keeps running delays the client that long. */
-  private static final int LOOKS = 10;
+  private static final int CHECKS_MAX = 10;
 
   private final Streams streams;
   private final InstantSource clock;
@@ -38,10 +38,11 @@ final class Attachment {
   /** Returns the runtime's URL for attaching. Fails with the runtime's error if the container has exited. */
   URI open(ContainerReference containerReference, PodContainer container, Ends ends)
       throws IOException, InterruptedException {
-    var looks = new AtomicInteger();
+    var checks = new AtomicInteger();
     return Wait.forever().every(PAUSE).<URI, IOException>untilPresent(() -> {
       var uri = streams.attach(container.id(), ends.stdin(), ends.stdout(), ends.stderr(), ends.tty());
-      boolean mayExit = looks.getAndIncrement() < LOOKS && isYoung(containerReference) && hasSpoken(container.log());
+      boolean mayExit =
+          checks.getAndIncrement() < CHECKS_MAX && isYoung(containerReference) && hasOutput(container.log());
       return mayExit ? Optional.empty() : Optional.of(uri);
     }).orElseThrow();
   }
@@ -51,7 +52,7 @@ final class Attachment {
     return since.isPresent() && clock.instant().isBefore(since.get().plus(YOUNG));
   }
 
-  private static boolean hasSpoken(Path log) throws IOException {
+  private static boolean hasOutput(Path log) throws IOException {
     return Files.exists(log) && Files.size(log) > 0;
   }
 }

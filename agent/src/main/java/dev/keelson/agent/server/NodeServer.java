@@ -26,18 +26,18 @@ public final class NodeServer implements AutoCloseable {
   /** Volume jobs contain CA certificates and lists of snapshots. */
   private static final int BODY_BYTES_MAX = 1 << 20;
 
-  private final HttpServer front;
+  private final HttpServer http;
   private final ExecutorService threads;
   private final Tls tls;
   private final AtomicReference<List<X509Certificate>> clientAuthorities;
   private Identity identity;
 
-  private NodeServer(HttpServer front, ExecutorService threads, Tls tls, Identity identity,
+  private NodeServer(HttpServer http, ExecutorService threads, Tls tls, Identity identity,
       AtomicReference<List<X509Certificate>> clientAuthorities) {
     this.identity = identity;
     this.tls = tls;
     this.clientAuthorities = clientAuthorities;
-    this.front = front;
+    this.http = http;
     this.threads = threads;
   }
 
@@ -56,15 +56,15 @@ public final class NodeServer implements AutoCloseable {
     var tls = Tls.of(identity.key(), identity.chain(), settings.clientAuthorities());
     var authorities = new AtomicReference<>(settings.clientAuthorities());
     var certificates = new ClientCertificates(authorities::get, clock);
-    var visitors = new ClientAuthentication(() -> certificates, client, clock);
-    var rights = new NodeAuthorization(settings.nodeName(), new AccessReviews(client, clock));
+    var authentication = new ClientAuthentication(() -> certificates, client, clock);
+    var authorization = new NodeAuthorization(settings.nodeName(), new AccessReviews(client, clock));
     var threads = Threads.executor("node-api");
     var pages = new RequestHandlers(settings, nodePods, streams, stats, metrics, peers, clock);
     try {
-      var front = HttpServer.open(List.of(ListenAddress.secure(settings.address(), tls)), List.of(),
-          new RequestDispatcher(visitors, rights, pages, new VolumeHandlers(volumes), upgrades, threads),
+      var http = HttpServer.open(List.of(ListenAddress.secure(settings.address(), tls)), List.of(),
+          new RequestDispatcher(authentication, authorization, pages, new VolumeHandlers(volumes), upgrades, threads),
           HttpServerLimits.DEFAULT.withBodies(BODY_BYTES_MAX), CallMetrics.NONE, threads);
-      return new NodeServer(front, threads, tls, identity, authorities);
+      return new NodeServer(http, threads, tls, identity, authorities);
     } catch (IOException refused) {
       threads.shutdownNow();
       throw refused;
@@ -84,12 +84,12 @@ public final class NodeServer implements AutoCloseable {
   }
 
   public int port() {
-    return front.addresses().getFirst().getPort();
+    return http.addresses().getFirst().getPort();
   }
 
   @Override
   public void close() {
-    front.close();
+    http.close();
     threads.shutdownNow();
   }
 }

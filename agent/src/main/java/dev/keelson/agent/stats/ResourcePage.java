@@ -50,15 +50,15 @@ final class ResourcePage {
     return page.toString();
   }
 
-  private interface Figure {
+  private interface Metric {
     double of(ContainerSample container);
   }
 
-  private void containers(String name, String type, String help, Figure figure) {
+  private void containers(String name, String type, String help, Metric metric) {
     page.family(name, type, help);
     for (var pod : pods) {
       pod.containers().stream().filter(container -> !container.isSandbox()).forEach(container -> page.sample(
-          figure.of(container),
+          metric.of(container),
           List.of("container", container.name(), "namespace", pod.namespace(), "pod", pod.name())));
     }
   }

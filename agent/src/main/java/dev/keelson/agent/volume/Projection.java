@@ -77,7 +77,7 @@ final class Projection {
     if (token.isPresent()) {
       var text = tokens.token(pod, token).getBytes(StandardCharsets.UTF_8);
       var ownership = Ownership.of(pod);
-      files.put(token.path(), new Content(text, ownership.isSomebodys() ? TOKEN_MODE : mode, ownership.user()));
+      files.put(token.path(), new Content(text, ownership.hasOwner() ? TOKEN_MODE : mode, ownership.user()));
     }
   }
 

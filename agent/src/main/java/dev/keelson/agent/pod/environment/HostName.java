@@ -11,7 +11,7 @@ public final class HostName {
 
   /** Returns the host name, or an empty string for a hostNetwork pod, which uses its node's name. */
   public static String of(Pod pod) {
-    return pod.spec().hostNetwork() ? "" : ofItsOwn(pod);
+    return pod.spec().hostNetwork() ? "" : ownName(pod);
   }
 
   /** Like {@link #of(Pod)}, but returns the fully qualified name if {@code setHostnameAsFQDN} is set. */
@@ -26,14 +26,14 @@ public final class HostName {
   static String full(Pod pod, String domain) {
     var subdomain = pod.spec().subdomain();
     return subdomain.isEmpty() || !override(pod).isEmpty() ? ""
-        : ofItsOwn(pod) + "." + subdomain + "." + pod.namespace() + ".svc." + domain;
+        : ownName(pod) + "." + subdomain + "." + pod.namespace() + ".svc." + domain;
   }
 
   private static String override(Pod pod) {
     return pod.spec().hostnameOverride().orElse("");
   }
 
-  static String ofItsOwn(Pod pod) {
+  static String ownName(Pod pod) {
     var name = !override(pod).isEmpty() ? override(pod) : pod.spec().hostname();
     var whole = name.isEmpty() ? pod.name() : name;
     return whole.length() <= CHARS_MAX ? whole : whole.substring(0, CHARS_MAX).replaceAll("[-.]+$", "");

@@ -33,7 +33,7 @@ public final class HostsFile {
     if (!ofNode) {
       var full = HostName.full(pod, domain);
       podAddresses.forEach(address -> text.append(address).append('\t').append(full.isEmpty() ? "" : full + "\t")
-          .append(HostName.ofItsOwn(pod)).append('\n'));
+          .append(HostName.ownName(pod)).append('\n'));
     }
     var aliases = pod.spec().hostAliases();
     text.append(aliases.isEmpty() ? "" : ALIASES);

@@ -45,7 +45,7 @@ public final class ReferencedObjects {
   private static final int SERVER_ERRORS = 500;
 
   /** A server may see a new pod slightly later than its node does, and responds with 403 until then. */
-  private static final List<Duration> PATIENCE =
+  private static final List<Duration> FORBIDDEN_PAUSES =
       List.of(Duration.ofMillis(20), Duration.ofMillis(80), Duration.ofMillis(300));
 
   private final ApiClient client;
@@ -169,7 +169,7 @@ public final class ReferencedObjects {
   }
 
   private static List<ObjectNode> retry(Supplier<List<ObjectNode>> request) throws InterruptedException {
-    for (var pause : PATIENCE) {
+    for (var pause : FORBIDDEN_PAUSES) {
       try {
         return request.get();
       } catch (Refusal refusal) {

@@ -41,7 +41,7 @@ public final class Hooks {
     try {
       run(hook, container, containerId, podAddress, Duration.ZERO);
     } catch (IOException | BadPort failure) {
-      throw new HookFailure("PostStart", words(hook, pod, container, failure));
+      throw new HookFailure("PostStart", message(hook, pod, container, failure));
     }
   }
 
@@ -61,7 +61,7 @@ public final class Hooks {
       run(hook, container, containerId, podAddress, grace);
     } catch (IOException | BadPort failure) {
       if (clock.instant().isBefore(end)) {
-        throw new HookFailure("PreStop", words(hook, pod, container, failure));
+        throw new HookFailure("PreStop", message(hook, pod, container, failure));
       }
     }
   }
@@ -108,7 +108,7 @@ public final class Hooks {
   }
 
   /** Formats {@code Exec lifecycle hook ([false]) for Container "c" in Pod "p_ns(uid)" failed - error: ...} */
-  private static String words(LifecycleHandler hook, Pod pod, Container container, Exception failure) {
+  private static String message(LifecycleHandler hook, Pod pod, Container container, Exception failure) {
     return "%s for Container \"%s\" in Pod \"%s_%s(%s)\" failed - error: %s".formatted(name(hook),
         container.name(), pod.name(), pod.namespace(), pod.uid(), failure.getMessage());
   }

@@ -12,9 +12,9 @@ import java.util.Optional;
 record ProbeCounter(boolean last, int run, Optional<Boolean> reported) {
   static final ProbeCounter EMPTY = new ProbeCounter(false, 0, Optional.empty());
 
-  ProbeCounter count(boolean well, ProbeSettings probe) {
-    int now = well == last ? run + 1 : 1;
-    boolean enough = now >= (well ? probe.successes() : probe.failures());
-    return new ProbeCounter(well, now, enough ? Optional.of(well) : reported);
+  ProbeCounter count(boolean passed, ProbeSettings probe) {
+    int now = passed == last ? run + 1 : 1;
+    boolean enough = now >= (passed ? probe.successes() : probe.failures());
+    return new ProbeCounter(passed, now, enough ? Optional.of(passed) : reported);
   }
 }

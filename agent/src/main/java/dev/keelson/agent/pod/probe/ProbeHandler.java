@@ -4,5 +4,5 @@ package dev.keelson.agent.pod.probe;
 @FunctionalInterface
 interface ProbeHandler {
   /** Runs the probe, and blocks at most for its timeout. */
-  ProbeResult ask() throws InterruptedException;
+  ProbeResult execute() throws InterruptedException;
 }

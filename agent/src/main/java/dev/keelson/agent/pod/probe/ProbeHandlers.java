@@ -102,10 +102,10 @@ record ProbeHandlers(Commands commands, InstantSource clock, Container container
         .map(ProbeResult::failed).orElse(ProbeResult.SUCCESS);
   }
 
-  private static ProbeHandler withPort(PortQuestion handler) {
+  private static ProbeHandler withPort(PortHandler handler) {
     return () -> {
       try {
-        return handler.ask();
+        return handler.execute();
       } catch (BadPort unknown) {
         return new ProbeResult(Verdict.UNKNOWN, String.valueOf(unknown.getMessage()));
       }
@@ -114,7 +114,7 @@ record ProbeHandlers(Commands commands, InstantSource clock, Container container
 
   /** A handler that needs a port of the container. */
   @FunctionalInterface
-  private interface PortQuestion {
-    ProbeResult ask() throws BadPort;
+  private interface PortHandler {
+    ProbeResult execute() throws BadPort;
   }
 }

@@ -15,7 +15,7 @@ interface ProbeLoop extends AutoCloseable {
   Pending after(Duration delay, Runnable task);
 
   /** Executes a probe on another thread, and passes the result to {@code onResult} on the owner's thread. */
-  Pending ask(ProbeHandler handler, Consumer<ProbeResult> onResult);
+  Pending execute(ProbeHandler handler, Consumer<ProbeResult> onResult);
 
   @Override
   void close();

@@ -30,7 +30,7 @@ final class ProbeMetrics {
     var took = durations.of(namespace, name, container, kind.title());
     return () -> {
       var began = clock.instant();
-      var result = ask(handler);
+      var result = execute(handler);
       took.add(Duration.between(began, clock.instant()));
       counts.get(switch (result.verdict()) {
         case SUCCESS, WARNING -> 0;
@@ -41,9 +41,9 @@ final class ProbeMetrics {
     };
   }
 
-  private static ProbeResult ask(ProbeHandler handler) throws InterruptedException {
+  private static ProbeResult execute(ProbeHandler handler) throws InterruptedException {
     try {
-      return handler.ask();
+      return handler.execute();
     } catch (RuntimeException broken) {
       return new ProbeResult(ProbeResult.Verdict.UNKNOWN, broken.toString());
     }

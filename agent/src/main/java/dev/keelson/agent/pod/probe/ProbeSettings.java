@@ -15,25 +15,25 @@ import java.util.Optional;
 record ProbeSettings(
     ProbeKind kind, Duration delay, Duration period, Duration timeout, int successes, int failures,
     Optional<Duration> grace) {
-  private static final int PERIOD_USUAL = 10;
-  private static final int FAILURES_USUAL = 3;
+  private static final int DEFAULT_PERIOD = 10;
+  private static final int DEFAULT_FAILURES = 3;
 
   /** Reads a probe's spec, with the defaults of Kubernetes for unset fields. */
   static ProbeSettings of(ProbeKind kind, Probe spec) {
     var grace = spec.terminationGracePeriodSeconds();
-    return new ProbeSettings(kind, seconds(spec.initialDelaySeconds(), 0), seconds(spec.periodSeconds(), PERIOD_USUAL),
-        seconds(spec.timeoutSeconds(), 1), number(spec.successThreshold(), 1),
-        number(spec.failureThreshold(), FAILURES_USUAL),
+    return new ProbeSettings(kind, seconds(spec.initialDelaySeconds(), 0),
+        seconds(spec.periodSeconds(), DEFAULT_PERIOD), seconds(spec.timeoutSeconds(), 1),
+        number(spec.successThreshold(), 1), number(spec.failureThreshold(), DEFAULT_FAILURES),
         grace.isPresent() ? Optional.of(Duration.ofSeconds(Math.clamp(grace.getAsLong(), 0, Integer.MAX_VALUE)))
             : Optional.empty());
   }
 
-  private static Duration seconds(int value, int usual) {
-    return Duration.ofSeconds(number(value, usual));
+  private static Duration seconds(int value, int fallback) {
+    return Duration.ofSeconds(number(value, fallback));
   }
 
   /** The API treats zero as unset. */
-  private static int number(int value, int usual) {
-    return value > 0 ? value : usual;
+  private static int number(int value, int fallback) {
+    return value > 0 ? value : fallback;
   }
 }

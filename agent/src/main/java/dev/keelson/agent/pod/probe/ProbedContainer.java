@@ -22,7 +22,7 @@ final class ProbedContainer {
 
   private final ProbeLoop probeLoop;
   private final String name;
-  private final Map<ProbeKind, Asking> probes = new EnumMap<>(ProbeKind.class);
+  private final Map<ProbeKind, ConfiguredProbe> probes = new EnumMap<>(ProbeKind.class);
   private final Instant since;
   private final Consumer<Signal> signals;
   private final BiConsumer<String, String> warn;
@@ -30,17 +30,17 @@ final class ProbedContainer {
   private boolean over;
 
   /** {@code since} is the container's start time. */
-  ProbedContainer(ProbeLoop probeLoop, String name, List<Asking> probes, Instant since, Consumer<Signal> signals,
-      BiConsumer<String, String> warn) {
+  ProbedContainer(ProbeLoop probeLoop, String name, List<ConfiguredProbe> probes, Instant since,
+      Consumer<Signal> signals, BiConsumer<String, String> warn) {
     this.probeLoop = probeLoop;
     this.name = name;
-    probes.forEach(each -> this.probes.put(each.probe().kind(), each));
+    probes.forEach(each -> this.probes.put(each.settings().kind(), each));
     this.since = since;
     this.signals = signals;
     this.warn = warn;
   }
 
-  record Asking(ProbeSettings probe, ProbeHandler handler) {}
+  record ConfiguredProbe(ProbeSettings settings, ProbeHandler handler) {}
 
   /**
    * Schedules the first probes.
@@ -53,9 +53,9 @@ final class ProbedContainer {
       probes.remove(ProbeKind.STARTUP);
     }
     if (probes.containsKey(ProbeKind.STARTUP)) {
-      first(ProbeKind.STARTUP, lateness);
+      scheduleFirst(ProbeKind.STARTUP, lateness);
     } else {
-      others(lateness);
+      scheduleOthers(lateness);
     }
   }
 
@@ -75,37 +75,38 @@ final class ProbedContainer {
     pending.values().forEach(Pending::cancel);
   }
 
-  private void others(double lateness) {
-    first(ProbeKind.LIVENESS, lateness);
-    first(ProbeKind.READINESS, lateness);
+  private void scheduleOthers(double lateness) {
+    scheduleFirst(ProbeKind.LIVENESS, lateness);
+    scheduleFirst(ProbeKind.READINESS, lateness);
   }
 
-  private void first(ProbeKind kind, double lateness) {
-    var asking = probes.get(kind);
-    if (asking != null) {
-      var due = since.plus(asking.probe().delay());
-      var put = Duration.ofNanos((long) (asking.probe().period().toNanos() * lateness));
-      ask(asking, ProbeCounter.EMPTY, (due.isAfter(probeLoop.now()) ? due : probeLoop.now()).plus(put));
+  private void scheduleFirst(ProbeKind kind, double lateness) {
+    var probe = probes.get(kind);
+    if (probe != null) {
+      var due = since.plus(probe.settings().delay());
+      var put = Duration.ofNanos((long) (probe.settings().period().toNanos() * lateness));
+      schedule(probe, ProbeCounter.EMPTY, (due.isAfter(probeLoop.now()) ? due : probeLoop.now()).plus(put));
     }
   }
 
-  private void ask(Asking asking, ProbeCounter probeCounter, Instant due) {
-    var kind = asking.probe().kind();
+  private void schedule(ConfiguredProbe probe, ProbeCounter probeCounter, Instant due) {
+    var kind = probe.settings().kind();
     pending.put(kind, probeLoop.after(Duration.between(probeLoop.now(), due), () ->
-        pending.put(kind, probeLoop.ask(asking.handler(), answer -> answered(asking, probeCounter, answer, due)))));
+        pending.put(kind, probeLoop.execute(probe.handler(), result -> onResult(probe, probeCounter, result, due)))));
   }
 
-  private void answered(Asking asking, ProbeCounter probeCounter, ProbeResult answer, Instant due) {
-    if (over || !probes.containsKey(asking.probe().kind())) {
+  private void onResult(ConfiguredProbe probe, ProbeCounter probeCounter, ProbeResult result, Instant due) {
+    if (over || !probes.containsKey(probe.settings().kind())) {
       return;
     }
-    if (!answer.equals(ProbeResult.SUSPENDED)) {
-      report(asking.probe().kind(), answer);
+    if (!result.equals(ProbeResult.SUSPENDED)) {
+      report(probe.settings().kind(), result);
     }
-    var counted = answer.verdict() == Verdict.UNKNOWN ? probeCounter
-        : probeCounter.count(answer.verdict() != Verdict.FAILURE, asking.probe());
-    if (counted.reported().equals(probeCounter.reported()) || goesOn(asking.probe(), answer, counted.last())) {
-      ask(asking, counted, next(due, asking.probe().period()));
+    var counted = result.verdict() == Verdict.UNKNOWN ? probeCounter
+        : probeCounter.count(result.verdict() != Verdict.FAILURE, probe.settings());
+    if (counted.reported().equals(probeCounter.reported())
+        || signalAndContinue(probe.settings(), result, counted.last())) {
+      schedule(probe, counted, next(due, probe.settings().period()));
     }
   }
 
@@ -117,30 +118,30 @@ final class ProbedContainer {
     return next.isBefore(now) ? now : next.isAfter(latest) ? latest : next;
   }
 
-  private void report(ProbeKind kind, ProbeResult answer) {
-    switch (answer.verdict()) {
+  private void report(ProbeKind kind, ProbeResult result) {
+    switch (result.verdict()) {
       case SUCCESS -> { }
-      case WARNING -> warn.accept("ProbeWarning", kind.title() + " probe warning: " + answer.text());
-      case FAILURE -> warn.accept(UNHEALTHY, kind.title() + " probe failed: " + answer.text());
+      case WARNING -> warn.accept("ProbeWarning", kind.title() + " probe warning: " + result.text());
+      case FAILURE -> warn.accept(UNHEALTHY, kind.title() + " probe failed: " + result.text());
       case UNKNOWN -> warn.accept(UNHEALTHY,
-          kind.title() + " probe errored and resulted in unknown state: " + answer.text());
+          kind.title() + " probe errored and resulted in unknown state: " + result.text());
     }
   }
 
   /** Signals that a threshold was reached, and returns whether the probe continues. */
-  private boolean goesOn(ProbeSettings probe, ProbeResult answer, boolean well) {
+  private boolean signalAndContinue(ProbeSettings probe, ProbeResult result, boolean passed) {
     if (probe.kind() == ProbeKind.READINESS) {
-      signals.accept(new Signal.Probed(name, well));
+      signals.accept(new Signal.Probed(name, passed));
       return true;
     }
-    if (!well) {
+    if (!passed) {
       ending();
-      signals.accept(new Signal.ProbeFailed(name, probe.kind().text(), answer.text(), probe.grace()));
+      signals.accept(new Signal.ProbeFailed(name, probe.kind().text(), result.text(), probe.grace()));
       return false;
     }
     if (probe.kind() == ProbeKind.STARTUP) {
       signals.accept(new Signal.StartupProbePassed(name));
-      others(0);
+      scheduleOthers(0);
       return false;
     }
     return true;

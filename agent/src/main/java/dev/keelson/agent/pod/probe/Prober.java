@@ -1,7 +1,7 @@
 package dev.keelson.agent.pod.probe;
 
 import dev.keelson.agent.pod.Signal;
-import dev.keelson.agent.pod.probe.ProbedContainer.Asking;
+import dev.keelson.agent.pod.probe.ProbedContainer.ConfiguredProbe;
 import dev.keelson.agent.pod.spec.ContainerSpec;
 import dev.keelson.orchestrator.types.core.v1.Container;
 import dev.keelson.orchestrator.types.core.v1.Pod;
@@ -58,15 +58,15 @@ public final class Prober implements AutoCloseable {
    */
   public void begin(Pod pod, ContainerSpec container, String containerId, String podAddress, Instant since,
       Consumer<Signal> signals, BiConsumer<String, String> warn) {
-    var questions = new ProbeHandlers(commands, clock, container.definition(), containerId, podAddress);
-    var asked = Arrays.stream(ProbeKind.values()).flatMap(kind -> asking(kind, container.definition(), questions))
-        .map(each -> new Asking(each.probe(),
-            unlessSuspended(pod.uid(), metrics.measured(pod, container.name(), each.probe().kind(), each.handler()))))
+    var handlers = new ProbeHandlers(commands, clock, container.definition(), containerId, podAddress);
+    var probes = Arrays.stream(ProbeKind.values()).flatMap(kind -> configured(kind, container.definition(), handlers))
+        .map(each -> new ConfiguredProbe(each.settings(), unlessSuspended(pod.uid(),
+            metrics.measured(pod, container.name(), each.settings().kind(), each.handler()))))
         .toList();
-    if (!asked.isEmpty()) {
+    if (!probes.isEmpty()) {
       boolean started = hasStarted(pod, containerId);
       probeLoop.post(() -> begin(containerId,
-          new ProbedContainer(probeLoop, container.name(), asked, since, signals, warn), started, since));
+          new ProbedContainer(probeLoop, container.name(), probes, since, signals, warn), started, since));
     }
   }
 
@@ -83,12 +83,12 @@ public final class Prober implements AutoCloseable {
   private ProbeHandler unlessSuspended(String podUid, ProbeHandler handler) {
     return () -> {
       long before = resumptions.get();
-      var result = suspended.contains(podUid) ? ProbeResult.SUSPENDED : handler.ask();
+      var result = suspended.contains(podUid) ? ProbeResult.SUSPENDED : handler.execute();
       return suspended.contains(podUid) || resumptions.get() != before ? ProbeResult.SUSPENDED : result;
     };
   }
 
-  private static Stream<Asking> asking(ProbeKind kind, Container container, ProbeHandlers questions) {
+  private static Stream<ConfiguredProbe> configured(ProbeKind kind, Container container, ProbeHandlers handlers) {
     var spec = switch (kind) {
       case STARTUP -> container.startupProbe();
       case LIVENESS -> container.livenessProbe();
@@ -98,7 +98,7 @@ public final class Prober implements AutoCloseable {
       return Stream.empty();
     }
     var probe = ProbeSettings.of(kind, spec);
-    return Stream.of(new Asking(probe, questions.of(spec, probe.timeout())));
+    return Stream.of(new ConfiguredProbe(probe, handlers.of(spec, probe.timeout())));
   }
 
   private static boolean hasStarted(Pod pod, String containerId) {

@@ -36,8 +36,8 @@ final class ThreadProbeLoop implements ProbeLoop {
   }
 
   @Override
-  public Pending ask(ProbeHandler handler, Consumer<ProbeResult> onResult) {
-    var asker = Threads.start("probe", () -> {
+  public Pending execute(ProbeHandler handler, Consumer<ProbeResult> onResult) {
+    var thread = Threads.start("probe", () -> {
       try {
         var answer = answer(handler);
         post(() -> onResult.accept(answer));
@@ -45,13 +45,13 @@ final class ThreadProbeLoop implements ProbeLoop {
         Thread.currentThread().interrupt();
       }
     });
-    return asker::interrupt;
+    return thread::interrupt;
   }
 
   /** An exception must not end the probing: an event reports it, and the probe runs again. */
   private static ProbeResult answer(ProbeHandler handler) throws InterruptedException {
     try {
-      return handler.ask();
+      return handler.execute();
     } catch (RuntimeException broken) {
       return new ProbeResult(Verdict.UNKNOWN, broken.toString());
     }

@@ -226,7 +226,7 @@ public final class ContainerWork {
     } catch (VolumeFailure failed) {
       throw new StartFailure("CreateContainerConfigError", failed.text());
     } catch (CriFailure failed) {
-      removeNamesake(place, container.name());
+      removeDuplicate(place, container.name());
       throw new StartFailure("CreateContainerError", failed.text());
     } catch (IOException failed) {
       throw new StartFailure("CreateContainerError", failed.toString());
@@ -241,7 +241,7 @@ public final class ContainerWork {
   }
 
   /** Removes a container that was created although the request failed, because the next attempt needs its name. */
-  private void removeNamesake(Place place, String name) throws InterruptedException {
+  private void removeDuplicate(Place place, String name) throws InterruptedException {
     var uid = place.pod().uid();
     try {
       for (var each : podDependencies.cri().containers().list()) {
@@ -344,7 +344,7 @@ public final class ContainerWork {
     require(container.name(), status.getMetadata().getName());
     return switch (status.getState()) {
       case CONTAINER_EXITED -> Optional.of(new End(status.getExitCode(), reason(pod, status),
-          files.lastWords(pod, container, status), time(status.getStartedAt()), time(status.getFinishedAt())));
+          files.terminationMessage(pod, container, status), time(status.getStartedAt()), time(status.getFinishedAt())));
       case CONTAINER_UNKNOWN -> {
         // Its state is unknown, so it is killed, as by kubelet; the next check will find it terminated.
         podDependencies.cri().containers().stop(id, Duration.ZERO);

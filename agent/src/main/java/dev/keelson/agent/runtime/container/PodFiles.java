@@ -66,7 +66,7 @@ final class PodFiles {
   }
 
   /** Returns the container's termination message, or with {@code FallbackToLogsOnError} the end of its log. */
-  String lastWords(Pod pod, Container container, ContainerStatus status) {
+  String terminationMessage(Pod pod, Container container, ContainerStatus status) {
     var text = tail(message(pod, status.getMetadata().getName(), status.getMetadata().getAttempt()));
     boolean log = container.terminationMessagePolicy() == TerminationMessagePolicy.FALLBACK_TO_LOGS_ON_ERROR;
     if (text.isEmpty() && log && status.getExitCode() != 0) {

@@ -58,7 +58,7 @@ public final class Containerd implements AutoCloseable {
     Files.createDirectories(config.state());
     Files.createDirectories(config.networks());
     config.hosts().write(config.registries());
-    var toml = config.toml(mayFavour());
+    var toml = config.toml(mayLowerOomScore());
     var running = running(config);
     var changes = running.isPresent() ? changes(config, toml) : List.<String>of();
     if (!changes.isEmpty()) {
@@ -152,7 +152,7 @@ public final class Containerd implements AutoCloseable {
   }
 
   /** Whether this process may lower the OOM score of other processes below its own. */
-  private static boolean mayFavour() throws IOException {
+  private static boolean mayLowerOomScore() throws IOException {
     return Files.readAllLines(Path.of("/proc/self/status")).stream().filter(line -> line.startsWith("CapEff:"))
         .anyMatch(line -> (Long.parseUnsignedLong(line.substring(7).strip(), 16) >> CAP_SYS_RESOURCE & 1) == 1);
   }

@@ -54,10 +54,10 @@ public record ContainerdConfig(Path root, Path state, Path networks, String paus
   /**
    * Returns the configuration file, in the form that both 1.x and 2.x read.
    *
-   * @param mayFavour whether containers may get a lower OOM score than this process
+   * @param mayLowerOomScore whether containers may get a lower OOM score than this process
    */
-  String toml(boolean mayFavour) {
-    return dropIns.applyTo(base(mayFavour), systemdCgroup);
+  String toml(boolean mayLowerOomScore) {
+    return dropIns.applyTo(base(mayLowerOomScore), systemdCgroup);
   }
 
   /**
@@ -65,7 +65,7 @@ public record ContainerdConfig(Path root, Path state, Path networks, String paus
    * logins as 1.x does. CDI is off by default in 1.7, and unknown to 1.6. A containerd that starts kills the
    * containers of a shim that misses the timeouts, and the defaults of 5 and 2 s are too short for a busy machine.
    */
-  private String base(boolean mayFavour) {
+  private String base(boolean mayLowerOomScore) {
     return """
         version = 2
         root = %s
@@ -98,7 +98,7 @@ public record ContainerdConfig(Path root, Path state, Path networks, String paus
           SystemdCgroup = %s
           BinaryName = %s
         """.formatted(quoted(root), quoted(state), quoted(socket()), quoted(root.resolve("opt")), quoted(pauseImage),
-        !mayFavour, quoted(registries()), quoted(plugins), quoted(networks), systemdCgroup, quoted(ociRuntime))
+        !mayLowerOomScore, quoted(registries()), quoted(plugins), quoted(networks), systemdCgroup, quoted(ociRuntime))
         + logins();
   }
 

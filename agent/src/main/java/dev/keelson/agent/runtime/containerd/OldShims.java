@@ -31,7 +31,7 @@ public final class OldShims implements AutoCloseable {
   private static final Duration PERIOD = Duration.ofMinutes(5);
 
   /** The time for a shim to exit after its sandbox was removed; most need a few milliseconds. */
-  private static final Duration ENDING = Duration.ofSeconds(10);
+  private static final Duration EXIT_WAIT = Duration.ofSeconds(10);
 
   /** A new sandbox is not listed until it is complete, which takes less than this. */
   private static final Duration AGE_MIN = Duration.ofMinutes(10);
@@ -52,7 +52,7 @@ public final class OldShims implements AutoCloseable {
   private final Set<String> exiting = new HashSet<>();
 
   /** The shims that have been sent SIGTERM: the id of each one's sandbox, by pid. */
-  private Map<Long, String> asked = Map.of();
+  private Map<Long, String> signalled = Map.of();
 
   /** Lists containerd's sandboxes. */
   @FunctionalInterface
@@ -81,13 +81,13 @@ public final class OldShims implements AutoCloseable {
 
   private Next run() throws InterruptedException {
     if (exiting.isEmpty()) {
-      if (asked.isEmpty()) {
+      if (signalled.isEmpty()) {
         Optional.ofNullable(removed.poll(PERIOD.toSeconds(), TimeUnit.SECONDS)).ifPresent(exiting::add);
       }
-      exiting.addAll(asked.values());
+      exiting.addAll(signalled.values());
       removed.drainTo(exiting);
       if (!exiting.isEmpty()) {
-        return Next.after(ENDING);
+        return Next.after(EXIT_WAIT);
       }
     }
     var gone = Set.copyOf(exiting);
@@ -110,11 +110,11 @@ public final class OldShims implements AutoCloseable {
       idle.forEach((shim, id) -> {
         if (!known.contains(id)) {
           LOG.atInfo().addKeyValue("sandbox", id).log("Killing a shim that containerd has left behind");
-          boolean _ = asked.containsKey(shim.pid()) ? shim.destroyForcibly() : shim.destroy();
+          boolean _ = signalled.containsKey(shim.pid()) ? shim.destroyForcibly() : shim.destroy();
           now.put(shim.pid(), id);
         }
       });
-      asked = now;
+      signalled = now;
     } catch (IOException silent) {
       LOG.debug("Failed to check for leftover shims: {}", silent.getMessage());
     }

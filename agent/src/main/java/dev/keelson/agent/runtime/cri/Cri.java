@@ -27,26 +27,26 @@ public final class Cri implements AutoCloseable {
   static final Duration USUAL = Duration.ofMinutes(2);
 
   /** Large enough for the container list of a full node, and for the output of commands. */
-  private static final int ANSWER_BYTES_MAX = 16 << 20;
+  private static final int RESPONSE_BYTES_MAX = 16 << 20;
 
   /**
    * The limit of concurrent throttled calls. Each starts half a dozen programs: a hundred pods at once kept two cores
    * so busy that calls timed out.
    */
-  private static final int MAKING_MAX = Math.max(4, 2 * Runtime.getRuntime().availableProcessors());
+  private static final int THROTTLED_MAX = Math.max(4, 2 * Runtime.getRuntime().availableProcessors());
 
   /** A call that takes longer is stuck, and releases its permit: otherwise a few such pods would hold up all others. */
   private static final Duration TURN_MAX = Duration.ofSeconds(20);
 
-  private final Semaphore making = new Semaphore(MAKING_MAX, true);
-  /** Held while waiting for {@link #making}, so that its queue has at most one of {@link #callAfterOthers}. */
+  private final Semaphore permits = new Semaphore(THROTTLED_MAX, true);
+  /** Held while waiting for {@link #permits}, so that its queue has at most one of {@link #callAfterOthers}. */
   private final ReentrantLock entrance = new ReentrantLock(true);
   private final UnixChannel channel;
   private volatile Consumer<String> removals = id -> {};
   private volatile Optional<RuntimeMetrics> metrics = Optional.empty();
 
   private Cri(Path socket) {
-    this.channel = new UnixChannel(socket, ANSWER_BYTES_MAX);
+    this.channel = new UnixChannel(socket, RESPONSE_BYTES_MAX);
   }
 
   /** The runtime need not be running yet: the first call finds out. */
@@ -118,7 +118,7 @@ public final class Cri implements AutoCloseable {
 
   /** Runs an expensive call once it has a permit. The wait does not count towards its deadline. */
   <Q, A> A callThrottled(MethodDescriptor<Q, A> method, Q request, Duration limit) throws CriFailure {
-    making.acquireUninterruptibly();
+    permits.acquireUninterruptibly();
     return callInTurn(method, request, limit);
   }
 
@@ -129,7 +129,7 @@ public final class Cri implements AutoCloseable {
   <Q, A> A callAfterOthers(MethodDescriptor<Q, A> method, Q request, Duration limit) throws CriFailure {
     entrance.lock();
     try {
-      making.acquireUninterruptibly();
+      permits.acquireUninterruptibly();
     } finally {
       entrance.unlock();
     }
@@ -138,7 +138,7 @@ public final class Cri implements AutoCloseable {
 
   private <Q, A> A callInTurn(MethodDescriptor<Q, A> method, Q request, Duration limit) throws CriFailure {
     var turn = new CompletableFuture<Boolean>().completeOnTimeout(false, TURN_MAX.toSeconds(), TimeUnit.SECONDS);
-    var _ = turn.thenRun(making::release);
+    var _ = turn.thenRun(permits::release);
     try {
       return call(method, request, limit);
     } finally {

@@ -14,11 +14,11 @@ public final class CriFailure extends Exception {
   private final Status.Code code;
 
   public CriFailure(StatusRuntimeException refused) {
-    super(words(refused.getStatus()), refused);
+    super(message(refused.getStatus()), refused);
     this.code = refused.getStatus().getCode();
   }
 
-  private static String words(Status status) {
+  private static String message(Status status) {
     var description = status.getDescription();
     return description == null ? status.getCode().toString() : description;
   }

@@ -24,7 +24,7 @@ public final class Images {
   private static final Logger LOG = LoggerFactory.getLogger(Images.class);
 
   /** Enough for a large image over a slow link. The runtime itself aborts a pull that makes no progress. */
-  private static final Duration PULLING = Duration.ofHours(1);
+  private static final Duration PULL_TIMEOUT = Duration.ofHours(1);
 
   private final Cri cri;
 
@@ -48,7 +48,7 @@ public final class Images {
   public void pull(String name, Optional<AuthConfig> credentials) throws CriFailure {
     var request = PullImageRequest.newBuilder().setImage(spec(name));
     credentials.ifPresent(request::setAuth);
-    cri.call(ImageServiceGrpc.getPullImageMethod(), request.build(), PULLING);
+    cri.call(ImageServiceGrpc.getPullImageMethod(), request.build(), PULL_TIMEOUT);
     sync();
   }
 

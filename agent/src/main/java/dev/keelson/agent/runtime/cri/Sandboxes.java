@@ -22,7 +22,7 @@ import java.util.function.Consumer;
 /** The CRI calls for pod sandboxes, which hold a pod's namespaces and network. Thread-safe; calls block. */
 public final class Sandboxes {
   /** Long enough for the CNI plugins and for a pull of the pause image. */
-  private static final Duration MAKING = Duration.ofMinutes(4);
+  private static final Duration TIMEOUT = Duration.ofMinutes(4);
 
   private final Cri cri;
   private final Consumer<String> removals;
@@ -35,7 +35,7 @@ public final class Sandboxes {
   /** Creates and starts a sandbox, and returns its id. An empty {@code handler} selects the default runtime. */
   public String run(PodSandboxConfig config, String handler) throws CriFailure {
     var request = RunPodSandboxRequest.newBuilder().setConfig(config).setRuntimeHandler(handler).build();
-    return cri.callAfterOthers(RuntimeServiceGrpc.getRunPodSandboxMethod(), request, MAKING).getPodSandboxId();
+    return cri.callAfterOthers(RuntimeServiceGrpc.getRunPodSandboxMethod(), request, TIMEOUT).getPodSandboxId();
   }
 
   public PodSandboxStatus status(String id) throws CriFailure {
@@ -53,13 +53,13 @@ public final class Sandboxes {
   /** Kills the sandbox's containers, and releases its network. Idempotent. */
   public void stop(String id) throws CriFailure {
     var request = StopPodSandboxRequest.newBuilder().setPodSandboxId(id).build();
-    cri.callThrottled(RuntimeServiceGrpc.getStopPodSandboxMethod(), request, MAKING);
+    cri.callThrottled(RuntimeServiceGrpc.getStopPodSandboxMethod(), request, TIMEOUT);
   }
 
   /** Removes the sandbox with all its containers, even running ones. Idempotent. */
   public void remove(String id) throws CriFailure {
     var request = RemovePodSandboxRequest.newBuilder().setPodSandboxId(id).build();
-    cri.callThrottled(RuntimeServiceGrpc.getRemovePodSandboxMethod(), request, MAKING);
+    cri.callThrottled(RuntimeServiceGrpc.getRemovePodSandboxMethod(), request, TIMEOUT);
     removals.accept(id);
   }
 

@@ -22,7 +22,7 @@ public final class Command {
   /** Connects to the exec URL {@code place}, and returns when the command has exited. */
   public static Result run(URI place) throws IOException {
     try (var line = RuntimeConnection.open(place)) {
-      var head = line.ask("POST", StreamProxy.towards("v4.channel.k8s.io"));
+      var head = line.ask("POST", StreamProxy.upgradeHeaders("v4.channel.k8s.io"));
       if (!head.isUpgrade()) {
         throw new IOException(new String(line.error(head), StandardCharsets.UTF_8).strip());
       }

@@ -87,7 +87,7 @@ public final class StreamProxy {
       HttpCall call, URI place, String offered, String spoken, Translation translation)
       throws IOException, InterruptedException {
     try (var line = RuntimeConnection.open(place)) {
-      var head = line.ask("POST", towards(spoken));
+      var head = line.ask("POST", upgradeHeaders(spoken));
       if (!head.isUpgrade()) {
         refuse(call, line, head);
         return;
@@ -99,7 +99,7 @@ public final class StreamProxy {
   }
 
   /** Returns the headers that request a protocol over SPDY. */
-  static List<Header> towards(String protocol) {
+  static List<Header> upgradeHeaders(String protocol) {
     return List.of(new Header("Connection", "Upgrade"), new Header("Upgrade", "SPDY/3.1"),
         new Header("X-Stream-Protocol-Version", protocol), new Header("Content-Length", "0"));
   }

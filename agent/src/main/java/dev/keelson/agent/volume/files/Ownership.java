@@ -48,7 +48,7 @@ public record Ownership(OptionalInt group, OptionalInt user) {
   }
 
   /** Whether the files can be made readable for the pod's processes only. */
-  public boolean isSomebodys() {
+  public boolean hasOwner() {
     return group.isPresent() || user.isPresent();
   }
 

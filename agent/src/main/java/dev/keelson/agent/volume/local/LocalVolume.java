@@ -24,7 +24,7 @@ final class LocalVolume {
 
   static final String CLASS = "local";
 
-  private static final String IS_USUAL = "storageclass.kubernetes.io/is-default-class";
+  private static final String IS_DEFAULT = "storageclass.kubernetes.io/is-default-class";
   private static final String HOST_NAME = "kubernetes.io/hostname";
 
   private LocalVolume() {}
@@ -32,13 +32,13 @@ final class LocalVolume {
   /**
    * Returns the storage class. Volumes are created when the pod has a node.
    *
-   * @param usual whether it is the default class
+   * @param isDefault whether it is the default class
    */
-  static StorageClass storageClass(boolean usual) {
+  static StorageClass storageClass(boolean isDefault) {
     var object = StorageClass.empty().setProvisioner(PROVISIONER)
         .setVolumeBindingMode(VolumeBindingMode.WAIT_FOR_FIRST_CONSUMER)
         .setReclaimPolicy(PersistentVolumeReclaimPolicy.DELETE);
-    object.editMetadata().setName(CLASS).editAnnotations().put(IS_USUAL, Boolean.toString(usual));
+    object.editMetadata().setName(CLASS).editAnnotations().put(IS_DEFAULT, Boolean.toString(isDefault));
     return object;
   }
 
@@ -47,8 +47,8 @@ final class LocalVolume {
   }
 
   /** Whether it is the default storage class. */
-  static boolean isUsualClass(StorageClass storageClass) {
-    return storageClass.annotation(IS_USUAL).equals("true");
+  static boolean isDefaultClass(StorageClass storageClass) {
+    return storageClass.annotation(IS_DEFAULT).equals("true");
   }
 
   /** Whether a claim says that it waits for a volume on this node. Its author can write these annotations too. */

@@ -36,7 +36,7 @@ record Provisioner(ApiClient client, ApiClient reader, String node, Homes homes,
   void offer() {
     var classes = client.list(StorageClass.TYPE, Selection.ALL);
     if (classes.stream().noneMatch(LocalVolume::isOwnClass)) {
-      boolean usual = classes.stream().noneMatch(LocalVolume::isUsualClass);
+      boolean usual = classes.stream().noneMatch(LocalVolume::isDefaultClass);
       client.createIfAbsent(StorageClass.TYPE, "", LocalVolume.storageClass(usual));
     }
   }

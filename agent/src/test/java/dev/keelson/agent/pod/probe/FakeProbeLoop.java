@@ -37,10 +37,10 @@ final class FakeProbeLoop implements ProbeLoop {
   }
 
   @Override
-  public Pending ask(ProbeHandler handler, Consumer<ProbeResult> onResult) {
+  public Pending execute(ProbeHandler handler, Consumer<ProbeResult> onResult) {
     return after(answerTime, () -> {
       try {
-        onResult.accept(handler.ask());
+        onResult.accept(handler.execute());
       } catch (InterruptedException impossible) {
         throw new IllegalStateException(impossible);
       }

@@ -26,7 +26,7 @@ final class ThreadProbeLoopTest {
   void answers_are_heard_on_the_owners_thread() throws Exception {
     try (var drive = new ThreadProbeLoop(() -> Instant.EPOCH)) {
       var received = new CompletableFuture<String>();
-      drive.ask(() -> ProbeResult.SUCCESS,
+      drive.execute(() -> ProbeResult.SUCCESS,
           answer -> received.complete(answer.verdict() + " " + Thread.currentThread().getName()));
       assertEquals("SUCCESS probes", await(received));
     }
@@ -36,7 +36,7 @@ final class ThreadProbeLoopTest {
   void a_question_that_breaks_is_answered_all_the_same() throws Exception {
     try (var drive = new ThreadProbeLoop(() -> Instant.EPOCH)) {
       var received = new CompletableFuture<ProbeResult>();
-      drive.ask(() -> {
+      drive.execute(() -> {
         throw new IllegalStateException("broken");
       }, received::complete);
       assertEquals(new ProbeResult(Verdict.UNKNOWN, "java.lang.IllegalStateException: broken"), await(received));
@@ -48,7 +48,7 @@ final class ThreadProbeLoopTest {
     try (var drive = new ThreadProbeLoop(() -> Instant.EPOCH)) {
       var interrupted = new CompletableFuture<Boolean>();
       var asked = new CompletableFuture<Boolean>();
-      var pending = drive.ask(() -> {
+      var pending = drive.execute(() -> {
         asked.complete(true);
         try {
           new CountDownLatch(1).await();

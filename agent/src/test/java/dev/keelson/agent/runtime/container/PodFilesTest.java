@@ -33,7 +33,7 @@ final class PodFilesTest {
     var files = new PodFiles(
         new RuntimeSettings(directory, directory, "n1", List.of("10.0.0.1"), "", "cluster.local", NodeResolvers.NONE,
             1 << 30, "fake", false, true));
-    var said = files.lastWords(pod, pod.spec().containers().get(0), ContainerStatus.newBuilder()
+    var said = files.terminationMessage(pod, pod.spec().containers().get(0), ContainerStatus.newBuilder()
         .setMetadata(ContainerMetadata.newBuilder().setName("c")).setExitCode(1).build());
     assertEquals(4_096, said.length());
     assertTrue(said.endsWith("out of money"));

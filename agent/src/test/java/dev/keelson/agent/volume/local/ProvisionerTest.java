@@ -67,11 +67,11 @@ final class ProvisionerTest {
     provisioner.offer();
     var own = api.get(ResourceTypes.STORAGE_CLASSES, ObjectKey.of("local"));
     assertEquals("WaitForFirstConsumer", own.path("volumeBindingMode").asText());
-    assertTrue(LocalVolume.isUsualClass(StorageClass.of(own)));
+    assertTrue(LocalVolume.isDefaultClass(StorageClass.of(own)));
     api.without(ResourceTypes.STORAGE_CLASSES, "", "local").with(ResourceTypes.STORAGE_CLASSES,
         "{'metadata': {'name': 'x', 'annotations': {'storageclass.kubernetes.io/is-default-class': 'true'}}}");
     provisioner.offer();
-    assertFalse(LocalVolume.isUsualClass(StorageClass.of(api.get(ResourceTypes.STORAGE_CLASSES,
+    assertFalse(LocalVolume.isDefaultClass(StorageClass.of(api.get(ResourceTypes.STORAGE_CLASSES,
         ObjectKey.of("local")))));
   }
 

@@ -32,13 +32,13 @@ public record HealthCheck(String host, int port, String service, String agent) {
       return status == ServingStatus.SERVING ? Optional.empty()
           : Optional.of("service unhealthy (responded with \"" + status + "\")");
     } catch (StatusRuntimeException failure) {
-      return Optional.of(words(failure.getStatus(), channel, timeout));
+      return Optional.of(message(failure.getStatus(), channel, timeout));
     } finally {
       channel.shutdownNow();
     }
   }
 
-  private String words(Status status, ManagedChannel channel, Duration timeout) {
+  private String message(Status status, ManagedChannel channel, Duration timeout) {
     boolean connected = channel.getState(false) == ConnectivityState.READY;
     return switch (status.getCode()) {
       case UNIMPLEMENTED -> "error: this server does not implement the grpc health protocol (grpc.health.v1.Health): "
