@@ -96,9 +96,7 @@ record SavingClient(ApiClient api, SavedObjects saved, Replay replay) implements
     }
   }
 
-  /**
-   * A saved token may have expired. That is harmless: its pod only needs the file to start, and cannot reach the API.
-   */
+  /** A saved token may have expired, but its pod only needs the file to start, and cannot reach the API. */
   @Override
   public ObjectNode post(ResourceType type, ObjectKey key, String subresource, ObjectNode body) {
     if (!subresource.equals("token")) {

@@ -35,9 +35,7 @@ record StartPlan(Set<String> started, Map<ObjectKey, String> withheld) {
       Set.of("apps/v1 ReplicaSet", "apps/v1 DaemonSet", "v1 ReplicationController");
   private static final int NAMED_MAX = 5;
 
-  /**
-   * @param volumes finds the volume that is bound to a claim
-   */
+  /** @param volumes finds the volume that is bound to a claim */
   static StartPlan of(List<Pod> pods, Function<ObjectKey, Optional<PersistentVolume>> volumes) {
     var started = new HashSet<String>();
     var withheld = new TreeMap<ObjectKey, String>();

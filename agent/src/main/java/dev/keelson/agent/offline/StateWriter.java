@@ -39,9 +39,7 @@ final class StateWriter implements AutoCloseable {
   private boolean writeDue;
   private Optional<Thread> claimReader = Optional.empty();
 
-  /**
-   * @param client a client that saves what it reads
-   */
+  /** @param client a client that saves what it reads */
   StateWriter(StateFile file, SavedObjects saved, ApiClient client) {
     this.file = file;
     this.saved = saved;

@@ -79,9 +79,7 @@ public record PodsMount(Linux linux, PluginDirectories directories, Path changes
     return Files.exists(directories.pods()) && Files.isSameFile(directories.pods(), source);
   }
 
-  /**
-   * A node of a local cluster mounts over /var/lib, but its mount table still lists the mount of the machine's agent.
-   */
+  /** A node of a local cluster mounts over /var/lib, but its mount table still lists the host agent's mount. */
   private boolean hasVisibleMount() throws IOException {
     var pods = OwnedFiles.located(directories.pods());
     return linux.mounts().stream().map(Mount::target).filter(pods::startsWith).reduce((_, later) -> later)

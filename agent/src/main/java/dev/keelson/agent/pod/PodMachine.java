@@ -96,9 +96,7 @@ public final class PodMachine {
     return specs(run, true).filter(spec -> spec.definition().lifecycle().hasPreStop()).toList();
   }
 
-  /**
-   * Returns the order in which to stop the containers of a force-deleted pod: sidecars last, each group in parallel.
-   */
+  /** Returns the stop order for the containers of a force-deleted pod: sidecars last, each group in parallel. */
   public static List<List<ContainerSpec>> forcedStopOrder(PodRun run) {
     return List.of(specs(run, false).toList(), specs(run, true).toList());
   }

@@ -12,10 +12,7 @@ import dev.keelson.agent.pod.spec.RestartAction;
 import dev.keelson.orchestrator.types.core.v1.RestartPolicy;
 import java.util.List;
 
-/**
- * Restarts a pod that has lost its sandbox: its remaining containers are stopped, then it starts again with its first
- * init container.
- */
+/** Restarts a pod that has lost its sandbox: stops its containers, then begins with the first init container. */
 final class SandboxRecreation {
   private SandboxRecreation() {}
 

@@ -22,15 +22,10 @@ public sealed interface Stage {
   /** The init containers have completed, and the main containers may run. */
   record Initialized() implements Stage {}
 
-  /**
-   * A rule restarts all its containers: they are killed, and start again with the first init container, but not before
-   * {@code until}.
-   */
+  /** A rule restarts all containers: they are killed, and the init containers run again after {@code until}. */
   record Restarting(Instant until) implements Stage {}
 
-  /**
-   * Its sandbox was lost: remaining containers are stopped, and killed at {@code killAt}; then everything starts again.
-   */
+  /** The sandbox was lost: containers are stopped, and killed at {@code killAt}; then the pod starts again. */
   record RecreatingSandbox(Instant killAt) implements Stage {}
 
   /**

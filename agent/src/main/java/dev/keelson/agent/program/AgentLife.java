@@ -150,10 +150,7 @@ final class AgentLife {
     }
   }
 
-  /**
-   * The agent may exit before it sees its node NotReady, and the kernel would answer ARP for those addresses until the
-   * power-off.
-   */
+  /** The agent may exit before it sees its node NotReady, and the kernel would keep answering ARP for these IPs. */
   private static void releaseAddresses() throws InterruptedException {
     try {
       BalancerRemoval.remove(Tools.HERE);

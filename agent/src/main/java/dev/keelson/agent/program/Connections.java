@@ -32,10 +32,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
-/**
- * Starts the node's networking: pod network, service proxy, network policies and load balancer addresses. The thread
- * "start" calls it.
- */
+/** Starts the pod network, service proxy, network policies and load balancer addresses, on the thread "start". */
 final class Connections {
   /** The default directory of container runtimes for network configurations. */
   static final Path NETWORKS = Path.of("/etc/cni/net.d");

@@ -70,11 +70,7 @@ public final class LifeFlags {
     return healthPort == 0 ? Optional.empty() : Optional.of(new InetSocketAddress(healthAddress, healthPort));
   }
 
-  /**
-   * Returns empty if the graceful shutdown is disabled.
-   *
-   * @throws UserError if the two flags contradict each other
-   */
+  /** Returns empty if the graceful shutdown is disabled. Throws a {@link UserError} if the flags conflict. */
   public Optional<GracePeriods> gracePeriods() {
     var last = critical == null ? total.dividedBy(4) : critical;
     if (last.compareTo(total) > 0) {

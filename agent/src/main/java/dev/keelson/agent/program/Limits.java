@@ -25,11 +25,7 @@ record Limits(
   /** Linux's PID_MAX_LIMIT: the kernel refuses a higher limit for a cgroup, so no pod would start. */
   private static final long PIDS_MAX = 4 << 20;
 
-  /**
-   * Parses the flags.
-   *
-   * @throws IOException with a message for the operator
-   */
+  /** Parses the flags, or fails with a message for the operator. */
   static Limits of(int podsMax, long podPidsMax, Map<String, String> reserved, EvictionPolicy eviction,
       List<String> sysctls) throws IOException {
     if (podPidsMax > PIDS_MAX) {

@@ -383,10 +383,7 @@ final class NodeAgent {
         .map(refusal -> new Signal.PodRejected(refusal.reason(), refusal.message()));
   }
 
-  /**
-   * A node that was deleted and registers again may get another pod network. Must be called before the network is
-   * configured.
-   */
+  /** A node that was deleted and registers again may get another pod network. Call this before the network starts. */
   private void followPodNetwork(TypedInformer<Node> nodes, PodNode node) {
     var before = FormerNetworks.configured(Connections.NETWORKS);
     var _ = nodes.listen((_, after) -> after.filter(object -> object.name().equals(settings.name()))

@@ -49,11 +49,7 @@ final class NodeSelfTest {
         events.record(NodeEvents.reference(nodeName), EventType.WARNING, "SelfTestFailed", message));
   }
 
-  /**
-   * Starts the test.
-   *
-   * @param network completes when pods can be attached
-   */
+  /** Starts the test. {@code network} completes when pods can be attached. */
   SelfTest start(NetworkSettings podNetwork, TypedInformer<Node> nodes, NodeDns dns, CompletableFuture<Void> network) {
     var replacement = dns.replacement();
     // A loopback address serves only pods with hostNetwork.

@@ -61,11 +61,7 @@ public final class RuntimeOptions {
       description = "Number of log files kept for each container, at least 2 (default: ${DEFAULT-VALUE}).")
   private int logFiles = 5;
 
-  /**
-   * Checks the flags against each other.
-   *
-   * @throws UserError that names the flags
-   */
+  /** Checks the flags against each other, and throws a {@link UserError} that names them. */
   public void validate() {
     if (imageLow >= imageHigh) {
       throw new UserError("--image-gc-low-threshold (" + imageLow + ") must be less than --image-gc-high-threshold ("
@@ -77,11 +73,7 @@ public final class RuntimeOptions {
     }
   }
 
-  /**
-   * Reads the drop-ins.
-   *
-   * @param ownContainerd false with {@code --runtime-endpoint}
-   */
+  /** Reads the drop-ins. {@code ownContainerd} is false with {@code --runtime-endpoint}. */
   public DropIns dropIns(boolean ownContainerd) throws IOException {
     var dropIns = DropIns.read(dropInDirectory);
     if (!ownContainerd && !dropIns.paths().isEmpty()) {

@@ -54,10 +54,7 @@ public record PodShutdown(PodNode node, Cri cri) {
         .map(RuntimePod::pod).toList());
   }
 
-  /**
-   * Removes all sandboxes, so that no shim delays the shutdown and no pod address stays reserved. Volumes and logs
-   * stay.
-   */
+  /** Removes all sandboxes, so that no shim delays the shutdown and no pod IP stays reserved. Volumes stay. */
   public void removeSandboxes() throws InterruptedException {
     var uids = node.ask(lifecycle -> lifecycle.pods().stream().map(RuntimePod::uid).toList());
     var removal = Threads.start("sandbox removal", () -> {

@@ -25,10 +25,7 @@ final class Relist {
   private final InstantSource clock;
   private Instant completeDue = Instant.MIN;
 
-  /**
-   * Selects the ids that may have stopped. The caller must check their status, because they may have started after the
-   * list was read.
-   */
+  /** Selects the ids that may have stopped. Check their status, because they may have started after the list. */
   record Stopped(Predicate<String> sandbox, Predicate<String> container) {}
 
   Relist(Cri cri, InstantSource clock) {

@@ -26,9 +26,7 @@ record ContainerReference(NodePod nodePod, String container) {
     return new ContainerReference(pod, container);
   }
 
-  /**
-   * @param uid empty to accept any pod of that name
-   */
+  /** @param uid empty to accept any pod of that name */
   static NodePod pod(NodePods nodePods, String namespace, String name, String uid) {
     return nodePods.pod(namespace, name)
         .filter(pod -> uid.isEmpty() || uid.equals(pod.pod().uid()))

@@ -3,10 +3,7 @@ package dev.keelson.agent.server;
 import java.util.List;
 import java.util.Map;
 
-/**
- * The permission that a request needs: the verb on any of these subresources of {@code nodes}. The last one is the most
- * general.
- */
+/** The permission that a request needs: the verb on any of these node subresources, the most general last. */
 record NodePermission(String verb, List<String> subresources) {
   /** Pages with a subresource of their own; all others need {@code proxy}. */
   private static final Map<String, List<String>> SUBRESOURCES_BY_PAGE = Map.of(

@@ -11,10 +11,7 @@ import java.util.concurrent.Executor;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Passes each request to a thread of its own, which authenticates and authorizes the client, and calls the handler for
- * the path.
- */
+/** Gives each request its own thread, which authenticates and authorizes the client, and calls the handler. */
 final class RequestDispatcher implements HttpHandler {
   private static final Logger LOG = LoggerFactory.getLogger(RequestDispatcher.class);
 

@@ -13,10 +13,7 @@ import java.util.function.ToDoubleFunction;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
-/**
- * Writes {@code /metrics/cadvisor}: the usage of each cgroup of the node, under the names and labels that dashboards
- * use.
- */
+/** Writes {@code /metrics/cadvisor}: the usage of each cgroup under the names and labels that dashboards use. */
 final class CadvisorPage {
   private final MetricPage page;
   private final Instant now;

@@ -33,17 +33,13 @@ final class ContainerdFiles {
     }
   }
 
-  /**
-   * Measures the writable layer of a container. Containerd stops measuring one that has a path longer than PATH_MAX.
-   */
+  /** Measures a container's writable layer. Containerd stops measuring one that has a path longer than PATH_MAX. */
   Footprint layer(String id) throws IOException {
     var places = placesById.get(id);
     return places == null ? Footprint.NONE : FileTree.footprint(places.layer());
   }
 
-  /**
-   * Measures a sandbox's {@code /etc/resolv.conf} and {@code /etc/hostname}; nothing for the id of another container.
-   */
+  /** Measures a sandbox's {@code /etc/resolv.conf} and {@code /etc/hostname}; zero for any other container. */
   Footprint sandbox(String id) throws IOException {
     var places = placesById.get(id);
     return places == null ? Footprint.NONE

@@ -23,18 +23,12 @@ final class CpuRates {
 
   private record Sample(Instant at, long cpuNanos, long perSecond) {}
 
-  /**
-   * @param nodeNanosAtStart the node's CPU time when the agent started; pods and containers start at zero
-   */
+  /** @param nodeNanosAtStart the node's CPU time when the agent started; pods and containers start at zero */
   CpuRates(long nodeNanosAtStart) {
     this.nodeNanosAtStart = nodeNanosAtStart;
   }
 
-  /**
-   * Returns the CPU usage in nanoseconds per second.
-   *
-   * @param since the start of the interval if there is no earlier reading for this id
-   */
+  /** Returns the CPU usage in nanoseconds per second. The first interval of an id begins at {@code since}. */
   long rate(String id, long cpuNanos, Instant since, Instant now) {
     lock.lock();
     try {

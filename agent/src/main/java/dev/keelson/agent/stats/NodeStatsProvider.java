@@ -38,11 +38,7 @@ public final class NodeStatsProvider implements StatsProvider {
    */
   public record About(String name, Path proc, long processors, long memoryBytes, Instant startedAt) {}
 
-  /**
-   * Reads the node's CPU time so far, as the base of the first rate.
-   *
-   * @param pods the pods of this node, with their status
-   */
+  /** Reads the node's CPU time so far, as the base of the first rate. The pods must include their status. */
   public NodeStatsProvider(About about, Gauge gauge, PodCgroups cgroups, DiskUsage disk,
       Supplier<Collection<Pod>> pods, UsageHistory history, InstantSource clock) {
     this.about = about;

@@ -83,9 +83,7 @@ public final class UsageHistory implements AutoCloseable {
     }
   }
 
-  /**
-   * Returns the samples as JSON, oldest first and up to now. Each sample has the mean CPU usage since the one before.
-   */
+  /** Returns the samples as JSON, from the oldest to now. Each sample has the mean CPU usage since the one before. */
   String page() {
     var all = new ArrayList<Reading>();
     lock.lock();

@@ -17,10 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/**
- * Collects the mounts of one container from volumes that are prepared. One thread uses an instance, under the pod's
- * lock.
- */
+/** Collects the mounts of one container from prepared volumes. One thread uses an instance, under the pod's lock. */
 final class ContainerMounts {
   private static final Path ROOT = Path.of("/");
 

@@ -5,10 +5,7 @@ import dev.keelson.agent.node.readiness.PartHealth;
 import dev.keelson.orchestrator.client.event.EventRecorder;
 import dev.keelson.orchestrator.client.event.EventType;
 
-/**
- * Passes on failures that no caller waits for: those of a pod as events, those of the node to its readiness.
- * Thread-safe.
- */
+/** Reports failures that no caller waits for: a pod's as events, the node's to its readiness. Thread-safe. */
 final class Reporting implements EventRecorder {
   private volatile Targets targets = new Targets(EventRecorder.NONE, PartHealth.IGNORED);
 

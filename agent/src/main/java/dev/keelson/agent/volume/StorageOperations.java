@@ -17,9 +17,7 @@ final class StorageOperations {
 
   private static final String MOUNT = "volume_mount";
 
-  /**
-   * Kubelet's plugin names, by the field of a volume. The container runtime mounts image volumes, so they have none.
-   */
+  /** Kubelet's plugin names, by the field of a volume. The runtime mounts image volumes, so they have none. */
   private static final Map<String, String> PLUGINS = Map.of(
       Volume.EMPTY_DIR_FIELD, "kubernetes.io/empty-dir", Volume.HOST_PATH_FIELD, "kubernetes.io/host-path",
       Volume.CONFIG_MAP_FIELD, "kubernetes.io/configmap", Volume.SECRET_FIELD, "kubernetes.io/secret",

@@ -33,12 +33,7 @@ final class Updates implements AutoCloseable {
   /** The newest known version of each pod, by uid. */
   private final Map<String, Pod> pods = new ConcurrentHashMap<>();
 
-  /**
-   * Does nothing until it is started.
-   *
-   * @param update is called for a pod that has changed
-   * @param round is called every minute
-   */
+  /** Once started, calls {@code round} every minute. Calls {@code update} for each pod that has changed. */
   Updates(Consumer<Pod> update, Runnable round, Workers workers) {
     this.update = update;
     this.round = round;

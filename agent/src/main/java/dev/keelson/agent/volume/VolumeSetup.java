@@ -14,9 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/**
- * Creates a pod's volumes, and resolves the mounts and block devices of its containers. Blocks the calling pod thread.
- */
+/** Creates a pod's volumes, and resolves the mounts and block devices of its containers. Blocks its caller. */
 record VolumeSetup(Path pods, VolumeKinds kinds, SubPaths parts, CsiVolumes csi, VolumeStatistics statistics,
     InstantSource clock) {
   /** A piece of work for one volume. */

@@ -279,11 +279,7 @@ public final class Volumes implements AutoCloseable {
     return Usage.excess(PodDirectory.of(pods, pod), pod);
   }
 
-  /**
-   * Removes the volumes of pods that were deleted while no agent was running.
-   *
-   * @param uids the uids of all pods that still exist
-   */
+  /** Removes the volumes of pods that were deleted while no agent ran. {@code uids} lists all remaining pods. */
   public void removeOthers(Collection<String> uids) {
     found.stream().filter(uid -> !uids.contains(uid)).forEach(this::remove);
     csi.allPodsKnown();

@@ -1,8 +1,6 @@
 package dev.keelson.agent.pod.environment;
 
-/**
- * A container cannot be created as its pod specifies. The message is shown with the reason CreateContainerConfigError.
- */
+/** A container cannot be created as its pod specifies. The status shows it as CreateContainerConfigError. */
 public final class ConfigFailure extends Exception {
   private static final long serialVersionUID = 1;
 

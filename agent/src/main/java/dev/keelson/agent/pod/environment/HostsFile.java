@@ -21,12 +21,7 @@ public final class HostsFile {
 
   private HostsFile() {}
 
-  /**
-   * Returns the file's text.
-   *
-   * @param domain the cluster domain
-   * @param nodeHosts the text of the node's own file, for hostNetwork pods
-   */
+  /** Returns the file's text. {@code nodeHosts} is the text of the node's own file, for hostNetwork pods. */
   public static String text(Pod pod, List<String> podAddresses, String domain, String nodeHosts) {
     boolean ofNode = pod.spec().hostNetwork();
     var text = new StringBuilder(ofNode ? OF_NODE + nodeHosts : OWN);

@@ -44,10 +44,7 @@ public final class PodDns {
     return bounded(extended(base, spec.dnsConfig()));
   }
 
-  /**
-   * Points to localhost, as kubelet does. Given an empty configuration, the container runtime would copy the node's
-   * file.
-   */
+  /** Points to localhost, as kubelet does. Given an empty configuration, the runtime would copy the node's file. */
   private static DnsConfig localhost(List<String> nodeAddresses) {
     return new DnsConfig(nodeAddresses.stream().map(address -> IpSyntax.isV6(address) ? "::1" : "127.0.0.1").toList(),
         List.of("."), List.of());

@@ -17,10 +17,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 
-/**
- * Runs the lifecycle hooks of containers. Each call blocks until the hook has finished, and returns immediately if
- * there is none.
- */
+/** Runs the lifecycle hooks of containers. Each call blocks until the hook, if there is one, has finished. */
 public final class Hooks {
   private static final String AGENT = "kube-lifecycle/" + Release.LATEST;
 
@@ -32,9 +29,7 @@ public final class Hooks {
     this.clock = clock;
   }
 
-  /**
-   * Runs after the container has started, without a time limit. The caller must stop the container if the hook fails.
-   */
+  /** Runs the hook without a time limit. The caller must stop the container if the hook fails. */
   public void postStart(Pod pod, Container container, String containerId, String podAddress)
       throws HookFailure, InterruptedException {
     var hook = container.lifecycle().postStart();

@@ -61,10 +61,7 @@ public final class Loop implements AutoCloseable {
     worker.post(() -> runOrStop(() -> runTask(work)));
   }
 
-  /**
-   * Holds a permit while the task waits, so that one sender's backlog cannot delay all others. The loop itself must not
-   * call this.
-   */
+  /** Holds a permit while the task waits, so that no sender's backlog delays the others. Only for other threads. */
   public void post(Semaphore share, Runnable work) {
     try {
       share.acquire();

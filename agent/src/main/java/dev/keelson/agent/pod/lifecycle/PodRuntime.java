@@ -29,11 +29,7 @@ public interface PodRuntime<S extends TrackedPod> {
   /** Called when the pod's object has changed. */
   void changed(S tracked);
 
-  /**
-   * Admits a new size, or says why not.
-   *
-   * @param resized the pod with its desired size
-   */
+  /** Admits the size that {@code resized} has, or returns why not. */
   Optional<PendingResize> admitResize(S tracked, Pod resized);
 
   /** Actuates a size, and passes the result to {@code done} later, on the loop. */

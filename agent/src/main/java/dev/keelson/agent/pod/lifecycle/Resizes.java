@@ -18,10 +18,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.BiConsumer;
 
-/**
- * Moves pods from their desired size to the allocated one, and on to the actuated one. Only the worker of {@link Loop}
- * calls it.
- */
+/** Moves pods from the desired size to the allocated and then the actuated one. Only {@link Loop} calls it. */
 final class Resizes<S extends TrackedPod> {
   /** Deferred resizes are tried when a pod ends or is resized. This period covers a node that has grown. */
   private static final Duration DEFERRED_RETRY = Duration.ofSeconds(30);

@@ -14,10 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/**
- * The desired, allocated and actuated sizes of one pod, and the progress from one to the next. The worker "pod
- * lifecycle" owns it.
- */
+/** Tracks the desired, allocated and actuated sizes of one pod. The worker "pod lifecycle" owns it. */
 public final class PodResize {
   /** The type of the condition while the desired size is not allocated. */
   public static final String PENDING = "PodResizePending";

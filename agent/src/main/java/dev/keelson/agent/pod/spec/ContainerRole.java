@@ -6,9 +6,7 @@ import dev.keelson.orchestrator.types.core.v1.RestartPolicy;
 public enum ContainerRole {
   /** Runs to completion before the next one starts. */
   INIT,
-  /**
-   * An init container that keeps running. The next one starts once it has started, and it stops after the main ones.
-   */
+  /** An init container that keeps running. The next one waits for its start, and it stops after the main ones. */
   SIDECAR,
   MAIN,
   /** A container for debugging, which was added later. It runs once, and the pod does not depend on it. */

@@ -121,10 +121,7 @@ public final class StaticPods implements AutoCloseable {
     }
   }
 
-  /**
-   * Returns a receiver that routes the reports of static pods to their mirrors, and all others to {@code others}, which
-   * must not block.
-   */
+  /** Routes the reports of static pods to their mirrors, and the rest to {@code others}, which must not block. */
   public BiConsumer<ObjectKey, Report> reports(BiConsumer<ObjectKey, Report> others) {
     return (key, report) -> {
       if (!uids.contains(report.uid())) {

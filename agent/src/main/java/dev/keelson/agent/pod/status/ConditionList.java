@@ -13,9 +13,7 @@ import java.util.List;
  * @param before the status that was reported before: a condition keeps its time while its status is the same
  */
 record ConditionList(List<PodCondition> conditions, PodStatus before, Instant now) {
-  /**
-   * @param generation the pod's generation; 0 if the API server does not set one
-   */
+  /** @param generation the pod's generation; 0 if the API server does not set one */
   void add(String type, boolean holds, String reason, String message, long generation) {
     var status = holds ? "True" : "False";
     var old = before.condition(type).orElse(PodCondition.ABSENT);

@@ -40,9 +40,7 @@ final class ArchiveImports {
   private boolean scanned;
   private volatile Set<String> images = Set.of();
 
-  /**
-   * @param groups lists of directories; the archives of a group are imported after those of the groups before it
-   */
+  /** @param groups lists of directories; the archives of a group are imported after those of the groups before it */
   ArchiveImports(List<List<Path>> groups, Path resultsFile, ImageStore store, Consumer<String> failures) {
     this.groups = List.copyOf(groups);
     this.resultsFile = resultsFile;

@@ -34,9 +34,7 @@ public final class SharedArchives implements CatalogFollower.Pass {
   public static final String DIRECTORY = "shared-images";
 
   private static final Logger LOG = LoggerFactory.getLogger(SharedArchives.class);
-  /**
-   * The estimated disk space, in archive sizes: the archive, the runtime's copy of its layers, and the unpacked files.
-   */
+  /** The disk holds the archive, the runtime's copy of its layers, and the unpacked files. */
   private static final int COPIES = 3;
 
   private final Path directory;
@@ -48,11 +46,7 @@ public final class SharedArchives implements CatalogFollower.Pass {
   private ImageReport reported = new ImageReport("", true, Map.of());
   private int failedPasses;
 
-  /**
-   * Does nothing until it gets a catalog.
-   *
-   * @param reserve the free bytes below which pods are evicted, for the capacity of a disk
-   */
+  /** {@code reserve} maps the capacity of a disk to the free bytes below which pods are evicted. */
   public SharedArchives(Path directory, String architecture, PartialFile.Source servers, ImageArchives archives,
       LongUnaryOperator reserve, Consumer<ImageReport> reports) {
     this.directory = directory;

@@ -25,10 +25,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/**
- * Computes the CRI security options of a container from its own security context and its pod's; the container's values
- * win.
- */
+/** Computes the CRI security options of a container from its security context, which overrides its pod's. */
 public final class SecurityOptions {
   /** The paths that are masked unless procMount is Unmasked. */
   private static final List<String> MASKED = List.of("/proc/asound", "/proc/acpi", "/proc/kcore", "/proc/keys",

@@ -17,9 +17,7 @@ public record RuntimeState(StatusResponse response) {
   private static final String NETWORK_READY = "NetworkReady";
   private static final ObjectMapper JSON = new ObjectMapper();
 
-  /**
-   * Returns why pods cannot run, in kubelet's words, which people search for. As in kubelet, only two conditions count.
-   */
+  /** Returns why pods cannot run, in kubelet's words, which people search for. Only two conditions count. */
   public List<String> problems() {
     return Stream.concat(
         failed(RUNTIME_READY).map(details -> "container runtime not ready: " + details).stream(),

@@ -96,10 +96,7 @@ final class ConfigDump {
     };
   }
 
-  /**
-   * Extracts containerd's message. Its line number refers to a file that the operator never sees, so the key replaces
-   * it.
-   */
+  /** Extracts containerd's message, with the key in place of a line number in a file that nobody sees. */
   private static String cause(String failure, String text) {
     var message = failure.lines().toList().getLast().replaceFirst("^.*?containerd: ", "");
     var position = POSITION.matcher(message);

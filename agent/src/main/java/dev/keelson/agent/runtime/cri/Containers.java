@@ -76,10 +76,7 @@ public final class Containers {
     return inspect(id, false).getStatus();
   }
 
-  /**
-   * Returns the status; {@code verbose} adds the runtime's own details, such as the process ID and the OCI
-   * specification.
-   */
+  /** Returns the status; {@code verbose} adds the runtime's own details, such as the PID and the OCI spec. */
   public ContainerStatusResponse inspect(String id, boolean verbose) throws CriFailure {
     var request = ContainerStatusRequest.newBuilder().setContainerId(id).setVerbose(verbose).build();
     return cri.call(RuntimeServiceGrpc.getContainerStatusMethod(), request);
@@ -103,10 +100,7 @@ public final class Containers {
         .getStatsList();
   }
 
-  /**
-   * Runs a command in a container and waits until it exits. Fails with DEADLINE_EXCEEDED after {@code limit}; zero is
-   * unlimited.
-   */
+  /** Runs a command and waits for it. Fails with DEADLINE_EXCEEDED after {@code limit}; zero is unlimited. */
   public ExecSyncResponse run(String id, List<String> command, Duration limit) throws CriFailure {
     var request = ExecSyncRequest.newBuilder().setContainerId(id).addAllCmd(command)
         .setTimeout(limit.isZero() ? 0 : Math.max(1, limit.toSeconds())).build();

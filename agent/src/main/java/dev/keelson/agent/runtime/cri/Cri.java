@@ -84,9 +84,7 @@ public final class Cri implements AutoCloseable {
     return call(RuntimeServiceGrpc.getStatusMethod(), StatusRequest.getDefaultInstance());
   }
 
-  /**
-   * Returns the status with the runtime's own details in {@code info}; containerd has its configuration there, as JSON.
-   */
+  /** Returns the status with the runtime's own details in {@code info}; for containerd, its configuration as JSON. */
   public StatusResponse verboseStatus() throws CriFailure {
     return call(RuntimeServiceGrpc.getStatusMethod(), StatusRequest.newBuilder().setVerbose(true).build());
   }

@@ -4,10 +4,7 @@ import dev.keelson.base.GoRpcError;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 
-/**
- * A request to the container runtime failed: either the runtime refused it, with its own message, or it did not
- * respond.
- */
+/** A request to the container runtime failed: the runtime refused it with a message, or did not respond. */
 public final class CriFailure extends Exception {
   private static final long serialVersionUID = 1;
 

@@ -42,9 +42,7 @@ public final class Sandboxes {
     return inspect(id, false).getStatus();
   }
 
-  /**
-   * Returns the status; {@code verbose} adds the runtime's own details, such as the process ID and the result of CNI.
-   */
+  /** Returns the status; {@code verbose} adds the runtime's own details, such as the PID and the result of CNI. */
   public PodSandboxStatusResponse inspect(String id, boolean verbose) throws CriFailure {
     var request = PodSandboxStatusRequest.newBuilder().setPodSandboxId(id).setVerbose(verbose).build();
     return cri.call(RuntimeServiceGrpc.getPodSandboxStatusMethod(), request);

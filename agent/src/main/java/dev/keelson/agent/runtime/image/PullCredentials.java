@@ -65,9 +65,7 @@ public final class PullCredentials {
     return config.build();
   }
 
-  /**
-   * Containerd uses credentials only if this is a URL with exactly the host that it contacts, so no mirror sees them.
-   */
+  /** Containerd uses credentials only if this URL has exactly the host that it contacts, so no mirror sees them. */
   private static String url(String registry) {
     return "https://" + (registry.equals(CredentialKey.DOCKER_HUB) ? "registry-1.docker.io" : registry);
   }

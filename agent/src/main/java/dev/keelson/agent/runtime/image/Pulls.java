@@ -15,10 +15,7 @@ import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Pulls images with the credentials of pods, and decides which pods may use an image that is present. Thread-safe;
- * calls block.
- */
+/** Pulls images with a pod's credentials, and decides which pods may use a present image. Thread-safe; blocks. */
 public final class Pulls {
   private static final Logger LOG = LoggerFactory.getLogger(Pulls.class);
   /** Matches a failure to get the manifest. The gRPC code is no help: a silent registry causes DeadlineExceeded too. */

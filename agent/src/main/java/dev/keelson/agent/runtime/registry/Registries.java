@@ -49,11 +49,7 @@ public record Registries(Map<String, List<URI>> mirrors, Map<String, Login> logi
   /** TLS settings of a host. {@code client} has the files of a certificate and its key, or is empty. */
   public record Tls(Optional<Path> authority, List<Path> client, boolean skipVerify) {}
 
-  /**
-   * Reads a file, and checks the files that it names.
-   *
-   * @throws UserError with file, line and remedy
-   */
+  /** Reads a file, and checks the files that it names. A {@link UserError} has the file, line and remedy. */
   public static Registries read(Path file) {
     try {
       return RegistriesFile.read(file);

@@ -55,11 +55,7 @@ final class LogFile implements AutoCloseable {
     }
   }
 
-  /**
-   * Skips everything but the last lines.
-   *
-   * @param follow whether to read also what is written from now on
-   */
+  /** Skips everything but the last lines. Unless {@code follow} is set, reading stops at the current end. */
   void skipToLast(long lines, boolean follow) throws IOException {
     long size = channel.size();
     channel.position(new LastLines(channel).begin(lines, size));

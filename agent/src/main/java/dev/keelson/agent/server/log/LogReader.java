@@ -48,11 +48,7 @@ public final class LogReader implements AutoCloseable {
     return new LogReader(path, options, LogFile.open(path));
   }
 
-  /**
-   * Reads until the log ends.
-   *
-   * @param running whether the container still writes
-   */
+  /** Reads until the log ends. {@code running} returns whether the container still writes. */
   public void read(Listener listener, BooleanSupplier running) throws IOException, InterruptedException {
     if (options.tailLines().isPresent()) {
       file.skipToLast(options.tailLines().getAsLong(), options.follow());

@@ -20,9 +20,7 @@ final class Pipe {
     run(client, runtime, (_, _) -> { }, () -> runtime.input().transferTo(client.output()));
   }
 
-  /**
-   * @param observer sees each buffer from the client, with its length, before it is sent to the runtime
-   */
+  /** @param observer sees each buffer from the client, with its length, before it is sent to the runtime */
   static void run(Tunnel client, RuntimeConnection runtime, ObjIntConsumer<byte[]> observer, Output output)
       throws InterruptedException {
     var copyInput = Threads.start("passage", () -> copyInput(client, runtime, observer));

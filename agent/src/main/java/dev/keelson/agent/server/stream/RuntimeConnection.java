@@ -15,10 +15,7 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 
-/**
- * A connection to the runtime's streaming server: one HTTP request, and after the protocol upgrade bytes in both
- * directions.
- */
+/** A connection to the runtime's streaming server: one HTTP upgrade request, then bytes in both directions. */
 final class RuntimeConnection implements AutoCloseable {
   private static final Duration CONNECT_MAX = Duration.ofSeconds(10);
   private static final int ERROR_BYTES_MAX = 64 << 10;

@@ -82,11 +82,7 @@ final class SpdyStreams {
     return ByteBuffer.allocate(Integer.BYTES).putInt(value).array();
   }
 
-  /**
-   * Sends a data frame.
-   *
-   * @param last whether the stream ends with it
-   */
+  /** Sends a data frame, which ends the stream if {@code last} is set. */
   void write(int stream, byte[] bytes, int offset, int length, boolean last) throws IOException {
     if (length > LENGTH_MAX) {
       throw new IOException("a SPDY frame of " + length + " bytes exceeds the maximum of " + LENGTH_MAX);

@@ -25,10 +25,7 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Runs the volume jobs that use restic. Each blocks the job's thread, and an interrupt cancels it; only one may run at
- * a time.
- */
+/** Runs the jobs that use restic, one at a time. Each blocks its job's thread, and an interrupt cancels it. */
 public final class Backups {
   private static final Logger LOG = LoggerFactory.getLogger(Backups.class);
 

@@ -34,9 +34,7 @@ record Examination(Restic restic, Consumer<String> progress) {
    */
   record Result(Verdict verdict, boolean usable) {}
 
-  /**
-   * @param present those of the snapshots to check that have a file in the repository
-   */
+  /** @param present those of the snapshots to check that have a file in the repository */
   Result of(List<String> present, String read, boolean repair) throws IOException, InterruptedException {
     var found = restic.check(read, progress);
     if (found.isEmpty()) {

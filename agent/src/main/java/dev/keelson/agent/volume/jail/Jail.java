@@ -31,9 +31,7 @@ public final class Jail {
 
   private final Bubblewrap bubblewrap;
 
-  /**
-   * @param directory a directory of the agent, where a copy of bubblewrap may be placed
-   */
+  /** @param directory a directory of the agent, where a copy of bubblewrap may be placed */
   public Jail(Path directory) {
     this(new Bubblewrap(() -> find("bwrap"), directory));
   }

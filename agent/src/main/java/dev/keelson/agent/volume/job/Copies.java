@@ -69,9 +69,7 @@ record Copies(Homes homes, Surroundings node) {
         .orElse(homes.directory().resolve(REPLACED, setAside));
   }
 
-  /**
-   * Returns the node to which each volume was moved. After a restore of the cluster, the store may no longer know that.
-   */
+  /** Returns the node to which each volume was moved. A restored store may no longer know that. */
   Map<String, String> movedTo() throws IOException {
     var targets = new TreeMap<String, String>();
     for (var volume : names(MOVED).stream().filter(JobRules::isLabel).toList()) {

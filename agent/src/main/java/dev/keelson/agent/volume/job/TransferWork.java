@@ -17,10 +17,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 
-/**
- * Runs the steps of moves and restores on the job's thread, which holds the volume's job lock and has checked that the
- * step is due.
- */
+/** Runs the steps of moves and restores. The job's thread holds the volume's lock, and calls only due steps. */
 final class TransferWork {
   private static final Duration SEAL_PAUSE = Duration.ofMillis(100);
 

@@ -29,11 +29,7 @@ final class LocalVolume {
 
   private LocalVolume() {}
 
-  /**
-   * Returns the storage class. Volumes are created when the pod has a node.
-   *
-   * @param isDefault whether it is the default class
-   */
+  /** Returns the storage class, whose volumes are created when their pod has a node. */
   static StorageClass storageClass(boolean isDefault) {
     var object = StorageClass.empty().setProvisioner(PROVISIONER)
         .setVolumeBindingMode(VolumeBindingMode.WAIT_FOR_FIRST_CONSUMER)

@@ -49,11 +49,7 @@ public record HttpGet(String scheme, String host, int port, String target, List<
   /** A header as the pod specifies it; validated when the request is sent. */
   public record Field(String name, String value) {}
 
-  /**
-   * Builds the request of a probe or hook.
-   *
-   * @param agent the User-Agent, unless the headers contain one
-   */
+  /** Builds the request of a probe or hook. {@code agent} is the User-Agent, unless the headers contain one. */
   public static HttpGet of(HTTPGetAction action, Container container, String podAddress, String agent) throws BadPort {
     int port = Port.of(action.port(), container);
     var host = action.host();

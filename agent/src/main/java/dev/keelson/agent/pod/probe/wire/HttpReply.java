@@ -21,10 +21,7 @@ public record HttpReply(int status, String location, String body) {
         head.status(), head.first("location"), body(connection.input(), head.contentLength().orElse(-1)));
   }
 
-  /**
-   * A server that is still writing when the connection is closed gets an error, so this reads what has certainly been
-   * sent.
-   */
+  /** Reads what has certainly been sent, because a server gets an error if the connection closes while it writes. */
   private static String body(InputStream in, long length) throws IOException {
     try {
       long there = length < 0 ? in.available() : length;
