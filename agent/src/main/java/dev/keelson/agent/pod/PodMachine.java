@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 public final class PodMachine {
   private PodMachine() {}
 
-  /** The first step of a new pod. */
+  /** Returns the first step of a new pod. */
   public static Step begin(RunSpec spec, Instant now) {
     var mutableRun = new MutableRun(PodRun.fresh(spec, now), now);
     if (spec.deleting()) {
@@ -36,7 +36,7 @@ public final class PodMachine {
     return settle(mutableRun);
   }
 
-  /** The first step of a pod that an earlier agent has run. */
+  /** Returns the first step of a pod that an earlier agent has run. */
   public static Step resume(PodRun run, Instant now) {
     var step = on(run, new Signal.SpecChanged(run.spec()), now);
     // Earlier requests were sent to a runtime that no longer exists.
@@ -54,14 +54,14 @@ public final class PodMachine {
   public static Step on(PodRun run, Signal signal, Instant now) {
     var mutableRun = new MutableRun(run, now);
     switch (signal) {
-      case Signal.SpecChanged(var spec) -> SpecUpdate.take(mutableRun, spec);
+      case Signal.SpecChanged(var spec) -> SpecUpdate.apply(mutableRun, spec);
       case Signal.SandboxCreated(var addresses) -> sandboxed(mutableRun, addresses);
       case Signal.ContainersFound(var names) -> Progress.containersFound(mutableRun, names);
       case Signal.PullStarted began -> Starting.pullStarted(mutableRun, began);
       case Signal.ImagePulled imagePulled -> Starting.imagePulled(mutableRun, imagePulled);
       case Signal.PullFailed refused -> Starting.pullFailed(mutableRun, refused);
       case Signal.Started began -> {
-        Starting.began(mutableRun, began);
+        Starting.containerStarted(mutableRun, began);
         SpecUpdate.catchUp(mutableRun, began.container());
       }
       case Signal.StartFailed refused -> {
@@ -77,11 +77,11 @@ public final class PodMachine {
       case Signal.ResizeNeedsRestart(var container) -> SpecUpdate.restartForResize(mutableRun, container);
       case Signal.Exited exited -> PodTermination.exited(mutableRun, exited);
       case Signal.Probed probed -> Starting.probed(mutableRun, probed);
-      case Signal.StartupProbePassed(var container) -> Starting.started(mutableRun, container);
+      case Signal.StartupProbePassed(var container) -> Starting.startupProbePassed(mutableRun, container);
       case Signal.ProbeFailed probeFailed -> PodTermination.probeFailed(mutableRun, probeFailed);
       case Signal.SandboxLost _ -> SandboxRecreation.begin(mutableRun);
-      case Signal.SandboxRemoved _ -> PodTermination.cleared(mutableRun);
-      case Signal.PodRejected refused -> PodTermination.refused(mutableRun, refused);
+      case Signal.SandboxRemoved _ -> PodTermination.sandboxRemoved(mutableRun);
+      case Signal.PodRejected refused -> PodTermination.rejected(mutableRun, refused);
       case Signal.NodeShutdown(var graceMax) -> Suspension.begin(mutableRun, graceMax);
       case Signal.Tick _ -> { }
     }
@@ -89,17 +89,14 @@ public final class PodMachine {
   }
 
   /**
-   * The containers whose preStop hooks begin as soon as the pod terminates, before their turn to stop. These are the
-   * sidecars: a main container may wait for what a sidecar's hook does, or use up the whole grace period.
+   * Returns the containers whose preStop hooks begin as soon as the pod terminates, before their turn to stop. These
+   * are the sidecars: a main container may wait for what a sidecar's hook does, or use up the whole grace period.
    */
   public static List<ContainerSpec> earlyPreStopHooks(PodRun run) {
     return specs(run, true).filter(spec -> spec.definition().lifecycle().hasPreStop()).toList();
   }
 
-  /**
-   * The order in which the containers of a force-deleted pod are stopped: sidecars last. Those of one group are stopped
-   * at the same time.
-   */
+  /** Returns the stop order for the containers of a force-deleted pod: sidecars last, each group in parallel. */
   public static List<List<ContainerSpec>> forcedStopOrder(PodRun run) {
     return List.of(specs(run, false).toList(), specs(run, true).toList());
   }
@@ -124,9 +121,9 @@ public final class PodMachine {
       switch (mutableRun.stage) {
         case Initializing _ -> Progress.initialize(mutableRun);
         case Initialized _ -> Progress.startContainers(mutableRun);
-        case Restarting restarting -> RestartAll.go(mutableRun, restarting);
-        case RecreatingSandbox recreating -> SandboxRecreation.go(mutableRun, recreating);
-        case Suspended suspended -> Suspension.go(mutableRun, suspended);
+        case Restarting restarting -> RestartAll.advance(mutableRun, restarting);
+        case RecreatingSandbox recreating -> SandboxRecreation.advance(mutableRun, recreating);
+        case Suspended suspended -> Suspension.advance(mutableRun, suspended);
         case Stopping stopping -> PodTermination.stop(mutableRun, stopping);
         case Preparing _, Ended _ -> { }
       }

@@ -26,7 +26,7 @@ public final class RestartAll {
 
   private RestartAll() {}
 
-  /** After the exit of {@code trigger}, whose crash delay applies to the whole pod. */
+  /** Begins the restart after the exit of {@code trigger}, whose crash backoff applies to the whole pod. */
   static void begin(MutableRun mutableRun, ContainerRun trigger) {
     if (!(mutableRun.stage instanceof Initializing || mutableRun.stage instanceof Initialized)) {
       mutableRun.put(trigger.in(new Terminated()));
@@ -43,7 +43,7 @@ public final class RestartAll {
     mutableRun.stage = new Restarting(until);
   }
 
-  static void go(MutableRun mutableRun, Restarting restarting) {
+  static void advance(MutableRun mutableRun, Restarting restarting) {
     var affected = mutableRun.containers.stream().filter(run -> !run.is(ContainerRole.EPHEMERAL)).toList();
     affected.forEach(run -> reset(mutableRun, run));
     if (affected.stream().noneMatch(PodTermination::isBusy) && Progress.isDue(restarting.until(), mutableRun.now)) {

@@ -12,10 +12,7 @@ import dev.keelson.agent.pod.spec.RestartAction;
 import dev.keelson.orchestrator.types.core.v1.RestartPolicy;
 import java.util.List;
 
-/**
- * Restarts a pod that has lost its sandbox: its remaining containers are stopped, then it starts again with its first
- * init container.
- */
+/** Restarts a pod that has lost its sandbox: stops its containers, then begins with the first init container. */
 final class SandboxRecreation {
   private SandboxRecreation() {}
 
@@ -28,7 +25,7 @@ final class SandboxRecreation {
     }
   }
 
-  static void go(MutableRun mutableRun, RecreatingSandbox recreating) {
+  static void advance(MutableRun mutableRun, RecreatingSandbox recreating) {
     if (!PodTermination.stopContainers(mutableRun, recreating.killAt())) {
       return;
     }
@@ -40,19 +37,19 @@ final class SandboxRecreation {
       return;
     }
     boolean all = rules.contains(RestartAction.RESTART_ALL_CONTAINERS);
-    mutableRun.containers.replaceAll(run -> anew(run, all, mutableRun.spec.restartPolicy()));
+    mutableRun.containers.replaceAll(run -> reset(run, all, mutableRun.spec.restartPolicy()));
     mutableRun.addresses = List.of();
     mutableRun.stage = new Preparing();
     mutableRun.actions.add(new Action.CreateSandbox());
   }
 
   /**
-   * For a new sandbox. Containers that have completed are not run again, except init containers, because their results
-   * may be lost.
+   * Resets a container for a new sandbox. Containers that have completed are not run again, except init containers,
+   * because their results may be lost.
    *
-   * @param all whether a rule restarts all containers, also completed ones
+   * @param all whether a rule restarts all containers, even completed ones
    */
-  static ContainerRun anew(ContainerRun run, boolean all, RestartPolicy policy) {
+  static ContainerRun reset(ContainerRun run, boolean all, RestartPolicy policy) {
     boolean kept = switch (run.spec().role()) {
       case INIT, SIDECAR -> false;
       case MAIN -> !all && run.isDone()

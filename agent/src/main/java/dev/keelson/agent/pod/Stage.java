@@ -5,7 +5,7 @@ import java.util.Set;
 
 /** The phases of a pod on its node. Only RecreatingSandbox and Restarting lead back to an earlier one. */
 public sealed interface Stage {
-  /** Its sandbox is being made. */
+  /** The sandbox is being created. */
   record Preparing() implements Stage {}
 
   /**
@@ -19,18 +19,13 @@ public sealed interface Stage {
     }
   }
 
-  /** Its main containers run, are started, or started again. */
+  /** The init containers have completed, and the main containers may run. */
   record Initialized() implements Stage {}
 
-  /**
-   * A rule restarts all its containers: they are killed, and start again with the first init container, but not before
-   * {@code until}.
-   */
+  /** A rule restarts all containers: they are killed, and the init containers run again after {@code until}. */
   record Restarting(Instant until) implements Stage {}
 
-  /**
-   * Its sandbox was lost: remaining containers are stopped, and killed at {@code killAt}; then everything starts again.
-   */
+  /** The sandbox was lost: containers are stopped, and killed at {@code killAt}; then the pod starts again. */
   record RecreatingSandbox(Instant killAt) implements Stage {}
 
   /**
@@ -51,7 +46,7 @@ public sealed interface Stage {
   /**
    * Nothing runs any more.
    *
-   * @param cleared whether its sandbox, volumes and groups are gone too
+   * @param cleared whether its sandbox, volumes and cgroups are gone too
    */
   record Ended(Cause cause, boolean cleared) implements Stage {
     Ended(Cause cause) {
@@ -59,7 +54,7 @@ public sealed interface Stage {
     }
   }
 
-  /** Why a pod ends. */
+  /** Why a pod terminates. */
   sealed interface Cause {
     /** Its containers have finished. */
     record Finished() implements Cause {}

@@ -109,7 +109,10 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Creates and connects all parts of a node's agent. */
+/**
+ * Creates and connects all parts of a node's agent. The thread "start" starts them, while the main thread waits in
+ * {@link #run} for a fatal error.
+ */
 final class NodeAgent {
   private static final Logger LOG = LoggerFactory.getLogger(NodeAgent.class);
 
@@ -181,11 +184,11 @@ final class NodeAgent {
     var podGroups = cgroups.open(cri, machine);
     var pressures = new AtomicReference<Set<Pressure>>(Set.of());
     var selfTest = new NodeSelfTest(settings, readiness, events);
-    var vitals = parts.add(RuntimeHealth.open(cri, pressures::get, readiness));
+    var health = parts.add(RuntimeHealth.open(cri, pressures::get, readiness));
     var devices = new NodeDevices(settings, parts, metrics);
     var fenced = parts.add(NodeFencing.open(settings.name(), life.flags(), podGroups, client, events));
-    var heartbeats = register(machine, runtime, allocatable, vitals, events, devices.plugins(), fenced);
-    vitals.start(heartbeats::reportNow, new DiskProbe(settings.data()));
+    var heartbeats = register(machine, runtime, allocatable, health, events, devices.plugins(), fenced);
+    health.start(heartbeats::reportNow, new DiskProbe(settings.data()));
     var nodes = watchNodes(heartbeats);
     var names = NodeDns.start(settings, offline.client(cluster), random, readiness, parts);
     var equipment = equipment(cri, allocatable, podGroups, devices, fenced);
@@ -196,7 +199,7 @@ final class NodeAgent {
     var statics = parts.add(new StaticPods(settings.manifests(), settings.name(), mirrors, ForwardClock.SYSTEM));
     life.started();
     archives.awaitImported();
-    var admission = new PreemptingAdmission(life.guard(gate(nodes, vitals, devices)), nodes, settings.name());
+    var admission = new PreemptingAdmission(life.guard(gate(nodes, health, devices)), nodes, settings.name());
     var node = parts.add(PodNode.start(equipment, place, new PodNode.Dependencies(
         offline.reports(statics.reports(reports::offer)), events, admission, ForwardClock.SYSTEM, fault::complete)));
     life.supervise(new NodeShutdown(new PodShutdown(node, cri), readiness, reports, () -> ownNode(nodes),
@@ -206,7 +209,7 @@ final class NodeAgent {
     var volumes = NodeVolumes.recover(settings, cluster, new BackupPods(node, equipment));
     statics.start(node::podChanged);
 
-    // From here on the cluster or its saved state is needed. It may be one of the static pods that serves it.
+    // The remaining steps need the API or the saved state. Static pods start first, as one may serve the API.
     boolean online = awaitCluster(heartbeats, reports, equipment, events, nodes);
     var network = new Connections(settings, offline.client(cluster), random, events, readiness, fault::complete,
         offline.current()).open(networkSettings(), nodes, names, selfTest, parts, metrics);
@@ -225,7 +228,7 @@ final class NodeAgent {
       pressures.set(now);
       heartbeats.reportNow();
     }, parts, metrics);
-    startServer(cri, pods, upkeep.figures(machine, parts), podGroups.driver(), nodes, equipment, jobs);
+    startServer(cri, pods, upkeep.stats(machine, parts), podGroups.driver(), nodes, equipment, jobs);
   }
 
   private boolean awaitCluster(Heartbeats heartbeats, Reports reports, PodDependencies equipment,
@@ -269,12 +272,12 @@ final class NodeAgent {
   }
 
   private Heartbeats register(LinuxMachine machine, VersionResponse runtime, Map<String, String> allocatable,
-      RuntimeHealth vitals, EventRecorder events, DevicePlugins plugins, FencedPods fenced) throws IOException {
+      RuntimeHealth health, EventRecorder events, DevicePlugins plugins, FencedPods fenced) throws IOException {
     var info = new NodeInfo(settings.name(), settings.addresses(), settings.external().texts(),
         machine.capacity(settings.limits().podsMax()), settings.labels(), settings.taints(), settings.providerId(),
         machine.machine(nameAndVersion(runtime), KUBELET_VERSION));
     var heartbeats = parts.add(Heartbeats.start(client,
-        new LiveNode(info, allocatable, machine.ids(), settings.port(), vitals, events, plugins::counts),
+        new LiveNode(info, allocatable, machine.ids(), settings.port(), health, events, plugins::counts),
         new StoredRegistration(settings.data(), new RemovedNodes(client), new MachineRouting(List.of())::has,
             fault::completeExceptionally),
         fenced, ForwardClock.SYSTEM, random));
@@ -301,7 +304,7 @@ final class NodeAgent {
     }
   }
 
-  /** Only of our own containerd: where another one is used, its shims are no concern of the agent. */
+  /** Applies only to the agent's own containerd, because the shims of an external one are not the agent's. */
   private void endOldShims(Path socket, Cri cri, CriContents contents) {
     if (settings.runtime().isEmpty()) {
       cri.onRemoved(parts.add(OldShims.start(socket, contents::sandboxIds, ForwardClock.SYSTEM))::removed);
@@ -356,7 +359,7 @@ final class NodeAgent {
         settings.containers().pauseImage(), settings.containers().ociRuntime(), settings.containers().registries())
         .withPlugins(cni.plugins()).withSystemdCgroup(cgroups.isSystemd())
         .withDropIns(settings.containers().dropIns());
-    Tools.HERE.run(config.ociRuntime(), "--version"); // containerd would only say with each pod that it is missing
+    Tools.HERE.run(config.ociRuntime(), "--version"); // fails early, instead of once for each pod
     var noProxy = NoProxy.of(settings.addresses(), settings.cluster().dns());
     parts.add(Containerd.start(config, noProxy, settings.data().resolve("containerd.log")));
     ToolPaths.HERE.create(config.socket());
@@ -368,19 +371,19 @@ final class NodeAgent {
   }
 
   /** While the node object is unknown, the checks that need it are skipped. */
-  private PodAdmission gate(TypedInformer<Node> nodes, RuntimeHealth vitals, NodeDevices devices) {
+  private PodAdmission gate(TypedInformer<Node> nodes, RuntimeHealth health, NodeDevices devices) {
     boolean confines = AppArmor.isEnabled(MachinePaths.USUAL.sys());
     return (running, pod) -> OperatingSystem.refusal(pod)
         .or(() -> devices.refusal(running, pod))
         .or(() -> ownNode(nodes).map(node -> devices.remainder(node, pod))
-            .flatMap(node -> AdmissionChecks.refusal(node, running, pod, vitals.pressures())))
+            .flatMap(node -> AdmissionChecks.refusal(node, running, pod, health.pressures())))
         .or(() -> settings.limits().sysctls().refusal(pod))
-        .or(() -> vitals.hasGroupsPolicy().flatMap(supported -> GroupsPolicy.refusal(supported, pod)))
+        .or(() -> health.hasGroupsPolicy().flatMap(supported -> GroupsPolicy.refusal(supported, pod)))
         .or(() -> AppArmor.refusal(confines, pod))
         .map(refusal -> new Signal.PodRejected(refusal.reason(), refusal.message()));
   }
 
-  /** A node that was deleted and registers again may get another pod network. Before the network is configured. */
+  /** A node that was deleted and registers again may get another pod network. Call this before the network starts. */
   private void followPodNetwork(TypedInformer<Node> nodes, PodNode node) {
     var before = FormerNetworks.configured(Connections.NETWORKS);
     var _ = nodes.listen((_, after) -> after.filter(object -> object.name().equals(settings.name()))
@@ -405,7 +408,7 @@ final class NodeAgent {
     }
   }
 
-  private void startServer(Cri cri, RuntimePods pods, StatsProvider figures, CgroupDriver driver,
+  private void startServer(Cri cri, RuntimePods pods, StatsProvider stats, CgroupDriver driver,
       TypedInformer<Node> nodes, PodDependencies equipment, VolumeService jobs) throws IOException {
     var volumes = equipment.volumes();
     var credentials = new ServingIdentity(settings);
@@ -418,7 +421,7 @@ final class NodeAgent {
     if (access.own() instanceof MemberTransport member) {
       metrics.add(member::metrics);
     }
-    var server = parts.add(NodeServer.open(serverSettings, client, pods, new CriStreams(cri), figures,
+    var server = parts.add(NodeServer.open(serverSettings, client, pods, new CriStreams(cri), stats,
         new MetricSources(metrics::all, equipment.prober()::metrics),
         NodeAccess.peerProbes(settings, nodes.lister())::probe, jobs,
         new UpgradeHandler(parts.add(LocalUpgrades.ofThisProcess()), access.own()), ForwardClock.SYSTEM));

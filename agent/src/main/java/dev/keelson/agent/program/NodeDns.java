@@ -24,18 +24,18 @@ import java.util.random.RandomGenerator;
 
 /**
  * Cluster DNS on this node, and the services that it shares with the proxy. It starts before an API server has
- * answered, because static pods need outside names.
+ * responded, because static pods need external names.
  *
  * @param settings empty without cluster DNS
- * @param server empty likewise
- * @param firstStart completes when the server knows the services; empty if that of an earlier agent still runs
+ * @param server empty without cluster DNS
+ * @param firstStart completes when the server knows the services; empty if the server of an earlier agent still runs
  */
 record NodeDns(ServiceBook services, Optional<DnsSettings> settings, Optional<DnsSwitch> server,
     Optional<CompletableFuture<Void>> firstStart) {
-  /** In the data directory, while the cluster has {@code --disable=dns}. */
+  /** A marker file in the data directory that exists while the cluster has {@code --disable=dns}. */
   static final String DISABLED_FILE = "dns-disabled";
   /** How long the first pods of a node wait for its DNS. */
-  private static final Duration PATIENCE = Duration.ofSeconds(15);
+  private static final Duration FIRST_START_WAIT = Duration.ofSeconds(15);
 
   static NodeDns start(AgentSettings agent, ApiClient client, RandomGenerator random, Readiness readiness,
       Closer parts) throws IOException, InterruptedException {
@@ -65,7 +65,7 @@ record NodeDns(ServiceBook services, Optional<DnsSettings> settings, Optional<Dn
     });
   }
 
-  /** Completes when the server answers, or there is none. */
+  /** Completes when the server is listening, or at once if there is none. */
   CompletableFuture<Void> listening() {
     return server.map(DnsSwitch::listening).orElse(CompletableFuture.completedFuture(null));
   }
@@ -74,7 +74,7 @@ record NodeDns(ServiceBook services, Optional<DnsSettings> settings, Optional<Dn
     return settings.map(DnsSettings::address);
   }
 
-  /** Says whether the cluster has DNS pods of its own at present. */
+  /** Returns a check of whether the cluster has DNS pods of its own at present. */
   BooleanSupplier replacement() {
     return address().<BooleanSupplier>map(own -> new DnsReplacement(services, own.getAddress()))
         .orElse(() -> false);
@@ -83,6 +83,6 @@ record NodeDns(ServiceBook services, Optional<DnsSettings> settings, Optional<Dn
   /** Waits until pods can resolve services, unless the server of an earlier agent does that already. */
   void awaitFirstStart(CompletableFuture<Void> redirected) {
     firstStart.ifPresent(ready -> CompletableFuture.allOf(ready, redirected)
-        .completeOnTimeout(null, PATIENCE.toMillis(), TimeUnit.MILLISECONDS).join());
+        .completeOnTimeout(null, FIRST_START_WAIT.toMillis(), TimeUnit.MILLISECONDS).join());
   }
 }

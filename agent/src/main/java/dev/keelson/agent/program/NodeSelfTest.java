@@ -49,11 +49,7 @@ final class NodeSelfTest {
         events.record(NodeEvents.reference(nodeName), EventType.WARNING, "SelfTestFailed", message));
   }
 
-  /**
-   * Starts the test.
-   *
-   * @param network completes when pods can be attached
-   */
+  /** Starts the test. {@code network} completes when pods can be attached. */
   SelfTest start(NetworkSettings podNetwork, TypedInformer<Node> nodes, NodeDns dns, CompletableFuture<Void> network) {
     var replacement = dns.replacement();
     // A loopback address serves only pods with hostNetwork.
@@ -67,7 +63,7 @@ final class NodeSelfTest {
     return SelfTest.start(settings, start, readiness, ForwardClock.SYSTEM, new SecureRandom());
   }
 
-  /** Leaves out what other programs provide. */
+  /** Selects the checks, without those of features that other programs provide. */
   static Scope scope(Optional<Node> node, boolean dnsIsReplaced) {
     var cluster = node.map(ClusterNetwork::of).orElse(ClusterNetwork.DEFAULT);
     var checks = EnumSet.allOf(Check.class);

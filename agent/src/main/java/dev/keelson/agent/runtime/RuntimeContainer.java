@@ -4,12 +4,12 @@ import dev.keelson.agent.pod.spec.ContainerSpec;
 import java.time.Instant;
 import java.util.Optional;
 
-/** What the runtime has of one container of a pod. A container that was never created has no such state. */
+/** The state of one of a pod's containers in the runtime. A container that was never created has no such state. */
 sealed interface RuntimeContainer {
   /** The number of the newest attempt that has a log; the log file is named after it. */
   int attempt();
 
-  /** Its process runs, as far as the agent knows. */
+  /** A container whose process runs, as far as the agent knows. */
   sealed interface Active extends RuntimeContainer {
     ContainerSpec spec();
 
@@ -19,7 +19,7 @@ sealed interface RuntimeContainer {
   }
 
   /**
-   * Its postStart hook has not finished.
+   * A container whose postStart hook has not finished.
    *
    * @param killAt present once it has been asked to stop
    */
@@ -30,9 +30,9 @@ sealed interface RuntimeContainer {
     }
   }
 
-  /** It is probed, and checked for its exit. */
+  /** A started container, which is probed and checked for its exit. */
   record Running(ContainerSpec spec, String id, int attempt, PreStopHook preStop) implements Active {}
 
-  /** Only its log is left. */
+  /** A container of which only the log is left. */
   record Inactive(int attempt) implements RuntimeContainer {}
 }

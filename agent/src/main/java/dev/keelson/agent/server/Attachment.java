@@ -24,8 +24,8 @@ final class Attachment {
   private static final Duration YOUNG = Duration.ofSeconds(10);
   private static final Duration PAUSE = Duration.ofMillis(100);
 
-  /** A busy runtime needs that long. A container that keeps running costs the client a second. */
-  private static final int LOOKS = 10;
+  /** A busy runtime needs a second to notice an exit. A container that keeps running delays the client that long. */
+  private static final int CHECKS_MAX = 10;
 
   private final Streams streams;
   private final InstantSource clock;
@@ -35,13 +35,14 @@ final class Attachment {
     this.clock = clock;
   }
 
-  /** Where the runtime attaches a client; it says so when the container has ended. */
+  /** Returns the runtime's URL for attaching. Fails with the runtime's error if the container has exited. */
   URI open(ContainerReference containerReference, PodContainer container, Ends ends)
       throws IOException, InterruptedException {
-    var looks = new AtomicInteger();
+    var checks = new AtomicInteger();
     return Wait.forever().every(PAUSE).<URI, IOException>untilPresent(() -> {
       var uri = streams.attach(container.id(), ends.stdin(), ends.stdout(), ends.stderr(), ends.tty());
-      boolean mayExit = looks.getAndIncrement() < LOOKS && isYoung(containerReference) && hasSpoken(container.log());
+      boolean mayExit =
+          checks.getAndIncrement() < CHECKS_MAX && isYoung(containerReference) && hasOutput(container.log());
       return mayExit ? Optional.empty() : Optional.of(uri);
     }).orElseThrow();
   }
@@ -51,7 +52,7 @@ final class Attachment {
     return since.isPresent() && clock.instant().isBefore(since.get().plus(YOUNG));
   }
 
-  private static boolean hasSpoken(Path log) throws IOException {
+  private static boolean hasOutput(Path log) throws IOException {
     return Files.exists(log) && Files.size(log) > 0;
   }
 }

@@ -21,31 +21,31 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 
-/** The node's HTTP server, while it is running. Each request has a thread; all methods are for any thread. */
+/** The HTTPS server of the kubelet API. Thread-safe; each request has its own thread. */
 public final class NodeServer implements AutoCloseable {
   /** Volume jobs contain CA certificates and lists of snapshots. */
   private static final int BODY_BYTES_MAX = 1 << 20;
 
-  private final HttpServer front;
+  private final HttpServer http;
   private final ExecutorService threads;
   private final Tls tls;
   private final AtomicReference<List<X509Certificate>> clientAuthorities;
   private Identity identity;
 
-  private NodeServer(HttpServer front, ExecutorService threads, Tls tls, Identity identity,
+  private NodeServer(HttpServer http, ExecutorService threads, Tls tls, Identity identity,
       AtomicReference<List<X509Certificate>> clientAuthorities) {
     this.identity = identity;
     this.tls = tls;
     this.clientAuthorities = clientAuthorities;
-    this.front = front;
+    this.http = http;
     this.threads = threads;
   }
 
   /**
    * Starts serving.
    *
-   * @param client with permission to create TokenReviews and SubjectAccessReviews
-   * @param peers probes the node of a name
+   * @param client a client with permission to create TokenReviews and SubjectAccessReviews
+   * @param peers probes the node with the given name
    * @throws IOException when the port cannot be opened
    */
   public static NodeServer open(
@@ -56,15 +56,15 @@ public final class NodeServer implements AutoCloseable {
     var tls = Tls.of(identity.key(), identity.chain(), settings.clientAuthorities());
     var authorities = new AtomicReference<>(settings.clientAuthorities());
     var certificates = new ClientCertificates(authorities::get, clock);
-    var visitors = new ClientAuthentication(() -> certificates, client, clock);
-    var rights = new NodeAuthorization(settings.nodeName(), new AccessReviews(client, clock));
+    var authentication = new ClientAuthentication(() -> certificates, client, clock);
+    var authorization = new NodeAuthorization(settings.nodeName(), new AccessReviews(client, clock));
     var threads = Threads.executor("node-api");
     var pages = new RequestHandlers(settings, nodePods, streams, stats, metrics, peers, clock);
     try {
-      var front = HttpServer.open(List.of(ListenAddress.secure(settings.address(), tls)), List.of(),
-          new RequestDispatcher(visitors, rights, pages, new VolumeHandlers(volumes), upgrades, threads),
+      var http = HttpServer.open(List.of(ListenAddress.secure(settings.address(), tls)), List.of(),
+          new RequestDispatcher(authentication, authorization, pages, new VolumeHandlers(volumes), upgrades, threads),
           HttpServerLimits.DEFAULT.withBodies(BODY_BYTES_MAX), CallMetrics.NONE, threads);
-      return new NodeServer(front, threads, tls, identity, authorities);
+      return new NodeServer(http, threads, tls, identity, authorities);
     } catch (IOException refused) {
       threads.shutdownNow();
       throw refused;
@@ -83,14 +83,13 @@ public final class NodeServer implements AutoCloseable {
     present(identity);
   }
 
-  /** Where it listens. */
   public int port() {
-    return front.addresses().getFirst().getPort();
+    return http.addresses().getFirst().getPort();
   }
 
   @Override
   public void close() {
-    front.close();
+    http.close();
     threads.shutdownNow();
   }
 }

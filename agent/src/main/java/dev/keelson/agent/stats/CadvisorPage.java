@@ -13,10 +13,7 @@ import java.util.function.ToDoubleFunction;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
-/**
- * {@code /metrics/cadvisor}: the usage of each control group of the node, under the names and labels that dashboards
- * use.
- */
+/** Writes {@code /metrics/cadvisor}: the usage of each cgroup under the names and labels that dashboards use. */
 final class CadvisorPage {
   private final MetricPage page;
   private final Instant now;
@@ -32,11 +29,7 @@ final class CadvisorPage {
     this.pods = pods;
   }
 
-  /**
-   * Writes all.
-   *
-   * @param groups of the node that are no pod's, by their path
-   */
+  /** Returns the page. {@code groups} has the usage of the cgroups that belong to no pod, by path. */
   static String write(
       Instant now, long processors, long memoryBytes, Map<String, Usage> groups, List<PodSample> pods) {
     var page = new CadvisorPage(now, processors, memoryBytes, pods);

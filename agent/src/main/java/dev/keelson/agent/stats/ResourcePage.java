@@ -4,7 +4,7 @@ import dev.keelson.agent.cgroup.Usage;
 import java.time.Instant;
 import java.util.List;
 
-/** {@code /metrics/resource}, which autoscalers and {@code kubectl top} use. */
+/** Writes {@code /metrics/resource}, which autoscalers and {@code kubectl top} use. */
 final class ResourcePage {
   private static final double NANOS = 1e9;
 
@@ -50,16 +50,15 @@ final class ResourcePage {
     return page.toString();
   }
 
-  /** One number of each container. */
-  private interface Figure {
+  private interface Metric {
     double of(ContainerSample container);
   }
 
-  private void containers(String name, String type, String help, Figure figure) {
+  private void containers(String name, String type, String help, Metric metric) {
     page.family(name, type, help);
     for (var pod : pods) {
       pod.containers().stream().filter(container -> !container.isSandbox()).forEach(container -> page.sample(
-          figure.of(container),
+          metric.of(container),
           List.of("container", container.name(), "namespace", pod.namespace(), "pod", pod.name())));
     }
   }

@@ -21,19 +21,14 @@ public final class HostsFile {
 
   private HostsFile() {}
 
-  /**
-   * The file's text.
-   *
-   * @param domain of the cluster
-   * @param nodeHosts the node's own file, which pods on its network see
-   */
+  /** Returns the file's text. {@code nodeHosts} is the text of the node's own file, for hostNetwork pods. */
   public static String text(Pod pod, List<String> podAddresses, String domain, String nodeHosts) {
     boolean ofNode = pod.spec().hostNetwork();
     var text = new StringBuilder(ofNode ? OF_NODE + nodeHosts : OWN);
     if (!ofNode) {
       var full = HostName.full(pod, domain);
       podAddresses.forEach(address -> text.append(address).append('\t').append(full.isEmpty() ? "" : full + "\t")
-          .append(HostName.ofItsOwn(pod)).append('\n'));
+          .append(HostName.ownName(pod)).append('\n'));
     }
     var aliases = pod.spec().hostAliases();
     text.append(aliases.isEmpty() ? "" : ALIASES);

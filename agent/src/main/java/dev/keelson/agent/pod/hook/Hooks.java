@@ -17,10 +17,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 
-/**
- * Runs the lifecycle hooks of containers. Each call blocks until the hook has finished, and returns immediately if
- * there is none.
- */
+/** Runs the lifecycle hooks of containers. Each call blocks until the hook, if there is one, has finished. */
 public final class Hooks {
   private static final String AGENT = "kube-lifecycle/" + Release.LATEST;
 
@@ -32,16 +29,14 @@ public final class Hooks {
     this.clock = clock;
   }
 
-  /**
-   * Runs after the container has started, without a time limit. The caller must stop the container if the hook fails.
-   */
+  /** Runs the hook without a time limit. The caller must stop the container if the hook fails. */
   public void postStart(Pod pod, Container container, String containerId, String podAddress)
       throws HookFailure, InterruptedException {
     var hook = container.lifecycle().postStart();
     try {
       run(hook, container, containerId, podAddress, Duration.ZERO);
     } catch (IOException | BadPort failure) {
-      throw new HookFailure("PostStart", words(hook, pod, container, failure));
+      throw new HookFailure("PostStart", message(hook, pod, container, failure));
     }
   }
 
@@ -61,7 +56,7 @@ public final class Hooks {
       run(hook, container, containerId, podAddress, grace);
     } catch (IOException | BadPort failure) {
       if (clock.instant().isBefore(end)) {
-        throw new HookFailure("PreStop", words(hook, pod, container, failure));
+        throw new HookFailure("PreStop", message(hook, pod, container, failure));
       }
     }
   }
@@ -79,7 +74,7 @@ public final class Hooks {
         sleep(Duration.ofSeconds(hook.sleep().seconds()), time);
       }
     } catch (IOException failure) {
-      // A socket that is interrupted fails in a way of its own.
+      // An interrupt shows up as an IOException of the socket.
       if (Thread.interrupted()) {
         throw new InterruptedException(failure.getMessage());
       }
@@ -107,8 +102,8 @@ public final class Hooks {
     Thread.sleep(max.isZero() || asked.compareTo(max) < 0 ? asked : max);
   }
 
-  /** {@code Exec lifecycle hook ([false]) for Container "c" in Pod "p_ns(uid)" failed - error: ...} */
-  private static String words(LifecycleHandler hook, Pod pod, Container container, Exception failure) {
+  /** Formats {@code Exec lifecycle hook ([false]) for Container "c" in Pod "p_ns(uid)" failed - error: ...} */
+  private static String message(LifecycleHandler hook, Pod pod, Container container, Exception failure) {
     return "%s for Container \"%s\" in Pod \"%s_%s(%s)\" failed - error: %s".formatted(name(hook),
         container.name(), pod.name(), pod.namespace(), pod.uid(), failure.getMessage());
   }

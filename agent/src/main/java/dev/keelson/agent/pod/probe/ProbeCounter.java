@@ -5,16 +5,16 @@ import java.util.Optional;
 /**
  * Counts consecutive results of a probe, and compares them with its thresholds.
  *
- * @param last the last answer
- * @param run how often it came in a row; 0 before the first one
- * @param reported what the container was last said to be; empty before that
+ * @param last whether the last result was a success
+ * @param run how many consecutive results were the same; 0 before the first one
+ * @param reported the last result that reached its threshold
  */
 record ProbeCounter(boolean last, int run, Optional<Boolean> reported) {
   static final ProbeCounter EMPTY = new ProbeCounter(false, 0, Optional.empty());
 
-  ProbeCounter count(boolean well, ProbeSettings probe) {
-    int now = well == last ? run + 1 : 1;
-    boolean enough = now >= (well ? probe.successes() : probe.failures());
-    return new ProbeCounter(well, now, enough ? Optional.of(well) : reported);
+  ProbeCounter count(boolean passed, ProbeSettings probe) {
+    int now = passed == last ? run + 1 : 1;
+    boolean enough = now >= (passed ? probe.successes() : probe.failures());
+    return new ProbeCounter(passed, now, enough ? Optional.of(passed) : reported);
   }
 }

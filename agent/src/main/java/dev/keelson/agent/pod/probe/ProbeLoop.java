@@ -8,19 +8,19 @@ import java.util.function.Consumer;
 interface ProbeLoop extends AutoCloseable {
   Instant now();
 
-  /** Does something on the owner's thread, as soon as it is free. */
+  /** Runs a task on the owner's thread, as soon as it is free. */
   void post(Runnable task);
 
-  /** Does something on the owner's thread, later. */
+  /** Runs a task on the owner's thread after a delay. */
   Pending after(Duration delay, Runnable task);
 
   /** Executes a probe on another thread, and passes the result to {@code onResult} on the owner's thread. */
-  Pending ask(ProbeHandler handler, Consumer<ProbeResult> onResult);
+  Pending execute(ProbeHandler handler, Consumer<ProbeResult> onResult);
 
   @Override
   void close();
 
-  /** What is still to come. */
+  /** A scheduled task or a running probe. */
   @FunctionalInterface
   interface Pending {
     /** Cancels the probe and interrupts a thread that waits for its result. */

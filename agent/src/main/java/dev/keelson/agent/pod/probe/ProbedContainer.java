@@ -12,7 +12,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /**
- * One container and its probes. Owned by the thread of {@link ProbeLoop}.
+ * Schedules the probes of one container. Only the owner thread of {@link ProbeLoop} calls it.
  *
  * <p>The startup probe runs alone; the others start when it has succeeded. After a startup or liveness probe has
  * failed, the container is stopped, and only its readiness is probed until it has ended.
@@ -22,49 +22,44 @@ final class ProbedContainer {
 
   private final ProbeLoop probeLoop;
   private final String name;
-  private final Map<ProbeKind, Asking> probes = new EnumMap<>(ProbeKind.class);
+  private final Map<ProbeKind, ConfiguredProbe> probes = new EnumMap<>(ProbeKind.class);
   private final Instant since;
   private final Consumer<Signal> signals;
   private final BiConsumer<String, String> warn;
   private final Map<ProbeKind, Pending> pending = new EnumMap<>(ProbeKind.class);
   private boolean over;
 
-  /**
-   * Asks nothing yet.
-   *
-   * @param since when the container began to run
-   */
-  ProbedContainer(ProbeLoop probeLoop, String name, List<Asking> probes, Instant since, Consumer<Signal> signals,
-      BiConsumer<String, String> warn) {
+  /** {@code since} is the container's start time. */
+  ProbedContainer(ProbeLoop probeLoop, String name, List<ConfiguredProbe> probes, Instant since,
+      Consumer<Signal> signals, BiConsumer<String, String> warn) {
     this.probeLoop = probeLoop;
     this.name = name;
-    probes.forEach(each -> this.probes.put(each.probe().kind(), each));
+    probes.forEach(each -> this.probes.put(each.settings().kind(), each));
     this.since = since;
     this.signals = signals;
     this.warn = warn;
   }
 
-  /** A probe, and how it is asking. */
-  record Asking(ProbeSettings probe, ProbeHandler handler) {}
+  record ConfiguredProbe(ProbeSettings settings, ProbeHandler handler) {}
 
   /**
-   * Begins to ask.
+   * Schedules the first probes.
    *
-   * @param started whether the startup probe need not be asked any more
-   * @param lateness by which part of its period each first question is put off, from 0 to 1
+   * @param started whether the startup probe has already passed
+   * @param lateness the fraction of its period, from 0 to 1, by which each first probe is delayed
    */
   void begin(boolean started, double lateness) {
     if (started) {
       probes.remove(ProbeKind.STARTUP);
     }
     if (probes.containsKey(ProbeKind.STARTUP)) {
-      first(ProbeKind.STARTUP, lateness);
+      scheduleFirst(ProbeKind.STARTUP, lateness);
     } else {
-      others(lateness);
+      scheduleOthers(lateness);
     }
   }
 
-  /** It is being stopped, so liveness no longer matters. It may become not ready before it ends. */
+  /** Cancels all probes except readiness, because the container is being stopped. */
   void ending() {
     for (var kind : List.of(ProbeKind.STARTUP, ProbeKind.LIVENESS)) {
       probes.remove(kind);
@@ -80,41 +75,42 @@ final class ProbedContainer {
     pending.values().forEach(Pending::cancel);
   }
 
-  private void others(double lateness) {
-    first(ProbeKind.LIVENESS, lateness);
-    first(ProbeKind.READINESS, lateness);
+  private void scheduleOthers(double lateness) {
+    scheduleFirst(ProbeKind.LIVENESS, lateness);
+    scheduleFirst(ProbeKind.READINESS, lateness);
   }
 
-  private void first(ProbeKind kind, double lateness) {
-    var asking = probes.get(kind);
-    if (asking != null) {
-      var due = since.plus(asking.probe().delay());
-      var put = Duration.ofNanos((long) (asking.probe().period().toNanos() * lateness));
-      ask(asking, ProbeCounter.EMPTY, (due.isAfter(probeLoop.now()) ? due : probeLoop.now()).plus(put));
+  private void scheduleFirst(ProbeKind kind, double lateness) {
+    var probe = probes.get(kind);
+    if (probe != null) {
+      var due = since.plus(probe.settings().delay());
+      var put = Duration.ofNanos((long) (probe.settings().period().toNanos() * lateness));
+      schedule(probe, ProbeCounter.EMPTY, (due.isAfter(probeLoop.now()) ? due : probeLoop.now()).plus(put));
     }
   }
 
-  private void ask(Asking asking, ProbeCounter probeCounter, Instant due) {
-    var kind = asking.probe().kind();
+  private void schedule(ConfiguredProbe probe, ProbeCounter probeCounter, Instant due) {
+    var kind = probe.settings().kind();
     pending.put(kind, probeLoop.after(Duration.between(probeLoop.now(), due), () ->
-        pending.put(kind, probeLoop.ask(asking.handler(), answer -> answered(asking, probeCounter, answer, due)))));
+        pending.put(kind, probeLoop.execute(probe.handler(), result -> onResult(probe, probeCounter, result, due)))));
   }
 
-  private void answered(Asking asking, ProbeCounter probeCounter, ProbeResult answer, Instant due) {
-    if (over || !probes.containsKey(asking.probe().kind())) {
+  private void onResult(ConfiguredProbe probe, ProbeCounter probeCounter, ProbeResult result, Instant due) {
+    if (over || !probes.containsKey(probe.settings().kind())) {
       return;
     }
-    if (!answer.equals(ProbeResult.SUSPENDED)) {
-      report(asking.probe().kind(), answer);
+    if (!result.equals(ProbeResult.SUSPENDED)) {
+      report(probe.settings().kind(), result);
     }
-    var counted = answer.verdict() == Verdict.UNKNOWN ? probeCounter
-        : probeCounter.count(answer.verdict() != Verdict.FAILURE, asking.probe());
-    if (counted.reported().equals(probeCounter.reported()) || goesOn(asking.probe(), answer, counted.last())) {
-      ask(asking, counted, next(due, asking.probe().period()));
+    var counted = result.verdict() == Verdict.UNKNOWN ? probeCounter
+        : probeCounter.count(result.verdict() != Verdict.FAILURE, probe.settings());
+    if (counted.reported().equals(probeCounter.reported())
+        || signalAndContinue(probe.settings(), result, counted.last())) {
+      schedule(probe, counted, next(due, probe.settings().period()));
     }
   }
 
-  /** Not before now, and after one period at the latest: a clock that was set back must not silence a probe. */
+  /** Returns the next run, at most one period from now, so that a clock that was set back does not stall a probe. */
   private Instant next(Instant due, Duration period) {
     var now = probeLoop.now();
     var next = due.plus(period);
@@ -122,30 +118,30 @@ final class ProbedContainer {
     return next.isBefore(now) ? now : next.isAfter(latest) ? latest : next;
   }
 
-  private void report(ProbeKind kind, ProbeResult answer) {
-    switch (answer.verdict()) {
+  private void report(ProbeKind kind, ProbeResult result) {
+    switch (result.verdict()) {
       case SUCCESS -> { }
-      case WARNING -> warn.accept("ProbeWarning", kind.title() + " probe warning: " + answer.text());
-      case FAILURE -> warn.accept(UNHEALTHY, kind.title() + " probe failed: " + answer.text());
+      case WARNING -> warn.accept("ProbeWarning", kind.title() + " probe warning: " + result.text());
+      case FAILURE -> warn.accept(UNHEALTHY, kind.title() + " probe failed: " + result.text());
       case UNKNOWN -> warn.accept(UNHEALTHY,
-          kind.title() + " probe errored and resulted in unknown state: " + answer.text());
+          kind.title() + " probe errored and resulted in unknown state: " + result.text());
     }
   }
 
-  /** Says what has come of a probe, and whether there is more to ask. */
-  private boolean goesOn(ProbeSettings probe, ProbeResult answer, boolean well) {
+  /** Signals that a threshold was reached, and returns whether the probe continues. */
+  private boolean signalAndContinue(ProbeSettings probe, ProbeResult result, boolean passed) {
     if (probe.kind() == ProbeKind.READINESS) {
-      signals.accept(new Signal.Probed(name, well));
+      signals.accept(new Signal.Probed(name, passed));
       return true;
     }
-    if (!well) {
+    if (!passed) {
       ending();
-      signals.accept(new Signal.ProbeFailed(name, probe.kind().text(), answer.text(), probe.grace()));
+      signals.accept(new Signal.ProbeFailed(name, probe.kind().text(), result.text(), probe.grace()));
       return false;
     }
     if (probe.kind() == ProbeKind.STARTUP) {
       signals.accept(new Signal.StartupProbePassed(name));
-      others(0);
+      scheduleOthers(0);
       return false;
     }
     return true;

@@ -25,13 +25,16 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Fetches and imports the images that were loaded on a server, and deletes the archives of removed ones. */
+/**
+ * Fetches and imports the images that were loaded on a server, and deletes the archives of removed ones. The worker of
+ * {@link CatalogFollower} owns it.
+ */
 public final class SharedArchives implements CatalogFollower.Pass {
-  /** In the agent's data directory. */
+  /** The directory's name in the agent's data directory. */
   public static final String DIRECTORY = "shared-images";
 
   private static final Logger LOG = LoggerFactory.getLogger(SharedArchives.class);
-  /** An estimate: the archive, the runtime's copy of its layers, and the unpacked files. */
+  /** The disk holds the archive, the runtime's copy of its layers, and the unpacked files. */
   private static final int COPIES = 3;
 
   private final Path directory;
@@ -43,11 +46,7 @@ public final class SharedArchives implements CatalogFollower.Pass {
   private ImageReport reported = new ImageReport("", true, Map.of());
   private int failedPasses;
 
-  /**
-   * Does nothing until it gets a catalog.
-   *
-   * @param reserve the free bytes below which pods are evicted, for the capacity of a disk
-   */
+  /** {@code reserve} maps the capacity of a disk to the free bytes below which pods are evicted. */
   public SharedArchives(Path directory, String architecture, PartialFile.Source servers, ImageArchives archives,
       LongUnaryOperator reserve, Consumer<ImageReport> reports) {
     this.directory = directory;

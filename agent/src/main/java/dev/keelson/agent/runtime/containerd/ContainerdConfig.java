@@ -7,18 +7,18 @@ import java.util.TreeMap;
 /**
  * The configuration of containerd.
  *
- * @param root what outlives the machine's restarts: images, layers
- * @param state what does not, with the socket
- * @param networks where it finds the configuration of pods' networks
- * @param pauseImage of the process that holds a pod's namespaces
- * @param ociRuntime the program that makes containers, such as runc
- * @param hosts how it reaches registries
+ * @param root the directory for persistent data, such as images and layers
+ * @param state the directory for the socket and other data that a reboot deletes
+ * @param networks the directory of CNI configurations
+ * @param pauseImage the image of the process that holds a pod's namespaces
+ * @param ociRuntime the program that creates containers, such as runc
+ * @param hosts the settings for registries
  * @param plugins the directory of the CNI plugins
  * @param systemdCgroup whether systemd creates the cgroups of containers
  */
 public record ContainerdConfig(Path root, Path state, Path networks, String pauseImage, String ociRuntime,
     RegistryHosts hosts, Path plugins, boolean systemdCgroup, DropIns dropIns) {
-  /** With the standard directory of CNI plugins and the cgroupfs driver. */
+  /** Uses the standard directory of CNI plugins and the cgroupfs driver. */
   public ContainerdConfig(
       Path root, Path state, Path networks, String pauseImage, String ociRuntime, RegistryHosts hosts) {
     this(root, state, networks, pauseImage, ociRuntime, hosts, CniPlugins.STANDARD, false, DropIns.NONE);
@@ -34,7 +34,7 @@ public record ContainerdConfig(Path root, Path state, Path networks, String paus
   }
 
   /**
-   * Runs the installed containerd to check them.
+   * Adds drop-ins, and runs the installed containerd to check them.
    *
    * @throws IOException with one sentence that names the file with a mistake
    */
@@ -52,12 +52,12 @@ public record ContainerdConfig(Path root, Path state, Path networks, String paus
   }
 
   /**
-   * Its configuration file, in the form that 1.x and 2.x read.
+   * Returns the configuration file, in the form that both 1.x and 2.x read.
    *
-   * @param mayFavour whether processes may be made less likely to be killed than this one
+   * @param mayLowerOomScore whether containers may get a lower OOM score than this process
    */
-  String toml(boolean mayFavour) {
-    return dropIns.applyTo(base(mayFavour), systemdCgroup);
+  String toml(boolean mayLowerOomScore) {
+    return dropIns.applyTo(base(mayLowerOomScore), systemdCgroup);
   }
 
   /**
@@ -65,7 +65,7 @@ public record ContainerdConfig(Path root, Path state, Path networks, String paus
    * logins as 1.x does. CDI is off by default in 1.7, and unknown to 1.6. A containerd that starts kills the
    * containers of a shim that misses the timeouts, and the defaults of 5 and 2 s are too short for a busy machine.
    */
-  private String base(boolean mayFavour) {
+  private String base(boolean mayLowerOomScore) {
     return """
         version = 2
         root = %s
@@ -98,11 +98,11 @@ public record ContainerdConfig(Path root, Path state, Path networks, String paus
           SystemdCgroup = %s
           BinaryName = %s
         """.formatted(quoted(root), quoted(state), quoted(socket()), quoted(root.resolve("opt")), quoted(pauseImage),
-        !mayFavour, quoted(registries()), quoted(plugins), quoted(networks), systemdCgroup, quoted(ociRuntime))
+        !mayLowerOomScore, quoted(registries()), quoted(plugins), quoted(networks), systemdCgroup, quoted(ociRuntime))
         + logins();
   }
 
-  /** containerd sends each to its own host only, also for the pause image, unless a pull brings credentials. */
+  /** containerd sends each login to its own host only, also for the pause image, unless a pull brings credentials. */
   private String logins() {
     var text = new StringBuilder();
     new TreeMap<>(hosts.registries().logins()).forEach((host, login) -> {
@@ -119,7 +119,7 @@ public record ContainerdConfig(Path root, Path state, Path networks, String paus
     return text.toString();
   }
 
-  /** A string of TOML. */
+  /** Quotes a TOML string. */
   static String quoted(Object text) {
     var quoted = new StringBuilder("\"");
     text.toString().chars().forEach(each -> quoted.append(each == '"' || each == '\\' ? "\\" + (char) each

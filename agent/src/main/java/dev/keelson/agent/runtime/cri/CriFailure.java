@@ -4,31 +4,28 @@ import dev.keelson.base.GoRpcError;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 
-/**
- * A request to the container runtime failed: either the runtime refused it, with its own message, or it did not
- * respond.
- */
+/** A request to the container runtime failed: the runtime refused it with a message, or did not respond. */
 public final class CriFailure extends Exception {
   private static final long serialVersionUID = 1;
 
   private final Status.Code code;
 
   public CriFailure(StatusRuntimeException refused) {
-    super(words(refused.getStatus()), refused);
+    super(message(refused.getStatus()), refused);
     this.code = refused.getStatus().getCode();
   }
 
-  private static String words(Status status) {
+  private static String message(Status status) {
     var description = status.getDescription();
     return description == null ? status.getCode().toString() : description;
   }
 
-  /** The message for users. */
+  /** Returns the message for users. */
   public String text() {
     return String.valueOf(getMessage());
   }
 
-  /** The message with its gRPC code, as kubelet reports it for images and sandboxes: users search for it. */
+  /** Returns the message with its gRPC code, as kubelet reports it for images and sandboxes: users search for it. */
   public String textWithCode() {
     return GoRpcError.text(code.name(), text());
   }

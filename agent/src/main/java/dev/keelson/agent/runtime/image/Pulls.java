@@ -15,10 +15,10 @@ import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Pulls images with the credentials of pods, and decides which pods may use an image that is present. Blocks. */
+/** Pulls images with a pod's credentials, and decides which pods may use a present image. Thread-safe; blocks. */
 public final class Pulls {
   private static final Logger LOG = LoggerFactory.getLogger(Pulls.class);
-  /** containerd has not got the manifest. The code cannot tell: a silent registry causes DeadlineExceeded too. */
+  /** Matches a failure to get the manifest. The gRPC code is no help: a silent registry causes DeadlineExceeded too. */
   private static final Pattern UNRESOLVED =
       Pattern.compile("failed to pull and unpack image \\S+ failed to resolve (reference|image)");
 
@@ -27,11 +27,7 @@ public final class Pulls {
   private final PullRecords records;
   private final boolean verifies;
 
-  /**
-   * Reads nothing yet.
-   *
-   * @param directory for the records of pulls, which are kept even if they are not verified
-   */
+  /** Records pulls in {@code directory}, even if {@code verifies} is false. */
   public Pulls(Cri cri, PullCredentials credentials, Path directory, boolean verifies) {
     this.cri = cri;
     this.credentials = credentials;
@@ -73,7 +69,7 @@ public final class Pulls {
     return cri.images().find(name).orElseThrow(() -> new IOException("the image was removed right after its pull"));
   }
 
-  /** Tries one after another, and returns those that the registry accepts. */
+  /** Tries the credentials in turn, and returns the first that the registry accepts. */
   private AuthConfig pullWithAny(String name, List<AuthConfig> known, PullRecords.Marker marker)
       throws CriFailure, IOException {
     var failures = new ArrayList<CriFailure>();

@@ -12,9 +12,9 @@ import java.util.Optional;
 /**
  * How a node reaches image registries. Hosts include their port, if it is written.
  *
- * @param mirrors by the registry's name in images, or {@link #ANY}
- * @param logins by the host that is connected to
- * @param tls by the host that is connected to, or {@link #ANY}
+ * @param mirrors keyed by the registry's name in images, or {@link #ANY}
+ * @param logins keyed by the host to connect to
+ * @param tls keyed by the host to connect to, or {@link #ANY}
  */
 public record Registries(Map<String, List<URI>> mirrors, Map<String, Login> logins, Map<String, Tls> tls) {
   public static final Path DEFAULT_FILE = Path.of("/etc/keelson/registries.yaml");
@@ -49,11 +49,7 @@ public record Registries(Map<String, List<URI>> mirrors, Map<String, Login> logi
   /** TLS settings of a host. {@code client} has the files of a certificate and its key, or is empty. */
   public record Tls(Optional<Path> authority, List<Path> client, boolean skipVerify) {}
 
-  /**
-   * Reads a file, and checks the files that it names.
-   *
-   * @throws UserError with file, line and remedy
-   */
+  /** Reads a file, and checks the files that it names. A {@link UserError} has the file, line and remedy. */
   public static Registries read(Path file) {
     try {
       return RegistriesFile.read(file);
@@ -62,12 +58,12 @@ public record Registries(Map<String, List<URI>> mirrors, Map<String, Login> logi
     }
   }
 
-  /** The host that serves the registry of this name. */
+  /** Returns the host that serves the registry of this name. */
   public static String hostOf(String name) {
     return name.equals(HUB_NAME) ? HUB_HOST : name;
   }
 
-  /** The name that images have for the registry at this host. */
+  /** Returns the name that images use for the registry at this host. */
   public static String nameOf(String host) {
     return host.equals(HUB_HOST) ? HUB_NAME : host;
   }

@@ -48,21 +48,17 @@ public final class LogReader implements AutoCloseable {
     return new LogReader(path, options, LogFile.open(path));
   }
 
-  /**
-   * Reads until the log ends.
-   *
-   * @param running whether the container still writes
-   */
+  /** Reads until the log ends. {@code running} returns whether the container still writes. */
   public void read(Listener listener, BooleanSupplier running) throws IOException, InterruptedException {
     if (options.tailLines().isPresent()) {
       file.skipToLast(options.tailLines().getAsLong(), options.follow());
     }
     boolean more = true;
     while (more && !text.isFull()) {
-      // Both are asked before reading: what is written after the answer belongs to the next round.
+      // Both are checked before reading, so that whatever is written afterwards is read in the next round.
       boolean replaced = options.follow() && file.isReplaced();
       more = options.follow() && (running.getAsBoolean() || replaced);
-      if (replaced && !listener.stays(PAUSE)) { // the runtime may have its last lines for the old file in hand
+      if (replaced && !listener.stays(PAUSE)) { // the runtime may still be writing to the old file
         return;
       }
       copy(listener);
@@ -75,7 +71,7 @@ public final class LogReader implements AutoCloseable {
     }
   }
 
-  /** All that is there. */
+  /** Sends everything that the file has so far. */
   private void copy(Listener listener) throws IOException, InterruptedException {
     for (var next = file.next(); next.isPresent() && !text.isFull(); next = file.next()) {
       if (listener.separatesStreams() && next.get().isError() != isError) {

@@ -15,10 +15,7 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 
-/**
- * A connection to the runtime's streaming server: one HTTP request, and after the protocol upgrade bytes in both
- * directions.
- */
+/** A connection to the runtime's streaming server: one HTTP upgrade request, then bytes in both directions. */
 final class RuntimeConnection implements AutoCloseable {
   private static final Duration CONNECT_MAX = Duration.ofSeconds(10);
   private static final int ERROR_BYTES_MAX = 64 << 10;
@@ -57,7 +54,7 @@ final class RuntimeConnection implements AutoCloseable {
     }
   }
 
-  /** The body of a response that refuses the upgrade; empty if it has no Content-Length. */
+  /** Returns the body of a response that refuses the upgrade; empty if it has no Content-Length. */
   byte[] error(ResponseHead head) throws IOException {
     return connection.input().readNBytes((int) Math.min(head.contentLength().orElse(0), ERROR_BYTES_MAX));
   }

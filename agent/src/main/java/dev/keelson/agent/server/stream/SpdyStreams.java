@@ -33,7 +33,7 @@ final class SpdyStreams {
   private final OutputStream out;
   private final ReentrantLock writing = new ReentrantLock();
 
-  /** One for all headers, as the protocol wants it. It may begin without a dictionary: then its first bytes say so. */
+  /** The protocol requires one deflater for all headers. The zlib header says that it uses no dictionary. */
   private final Deflater deflater = new Deflater();
 
   private int streams;
@@ -82,11 +82,7 @@ final class SpdyStreams {
     return ByteBuffer.allocate(Integer.BYTES).putInt(value).array();
   }
 
-  /**
-   * Sends a data frame.
-   *
-   * @param last whether the stream ends with it
-   */
+  /** Sends a data frame, which ends the stream if {@code last} is set. */
   void write(int stream, byte[] bytes, int offset, int length, boolean last) throws IOException {
     if (length > LENGTH_MAX) {
       throw new IOException("a SPDY frame of " + length + " bytes exceeds the maximum of " + LENGTH_MAX);
@@ -104,7 +100,7 @@ final class SpdyStreams {
     }
   }
 
-  /** The next piece that is not empty; none when the server has hung up. */
+  /** Returns the next data frame that is not empty, or empty when the server has hung up. */
   Optional<Data> next() throws IOException {
     while (true) {
       int first;

@@ -17,28 +17,24 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
-/** PersistentVolumes of the class {@code local}: each is a directory of one node. */
+/** Builds and checks the objects of the storage class {@code local}, whose volumes are directories of one node. */
 final class LocalVolume {
   /** The provisioner's name, by which it recognizes its claims and volumes. */
   static final String PROVISIONER = VolumeAnnotations.LOCAL_PROVISIONER;
 
   static final String CLASS = "local";
 
-  private static final String IS_USUAL = "storageclass.kubernetes.io/is-default-class";
+  private static final String IS_DEFAULT = "storageclass.kubernetes.io/is-default-class";
   private static final String HOST_NAME = "kubernetes.io/hostname";
 
   private LocalVolume() {}
 
-  /**
-   * The storage class. Volumes are created when the pod has a node.
-   *
-   * @param usual whether it is the default class
-   */
-  static StorageClass storageClass(boolean usual) {
+  /** Returns the storage class, whose volumes are created when their pod has a node. */
+  static StorageClass storageClass(boolean isDefault) {
     var object = StorageClass.empty().setProvisioner(PROVISIONER)
         .setVolumeBindingMode(VolumeBindingMode.WAIT_FOR_FIRST_CONSUMER)
         .setReclaimPolicy(PersistentVolumeReclaimPolicy.DELETE);
-    object.editMetadata().setName(CLASS).editAnnotations().put(IS_USUAL, Boolean.toString(usual));
+    object.editMetadata().setName(CLASS).editAnnotations().put(IS_DEFAULT, Boolean.toString(isDefault));
     return object;
   }
 
@@ -46,9 +42,9 @@ final class LocalVolume {
     return storageClass.name().equals(CLASS);
   }
 
-  /** Whether claims get the class that name none. */
-  static boolean isUsualClass(StorageClass storageClass) {
-    return storageClass.annotation(IS_USUAL).equals("true");
+  /** Whether it is the default storage class. */
+  static boolean isDefaultClass(StorageClass storageClass) {
+    return storageClass.annotation(IS_DEFAULT).equals("true");
   }
 
   /** Whether a claim says that it waits for a volume on this node. Its author can write these annotations too. */
@@ -59,7 +55,7 @@ final class LocalVolume {
         && !claim.isDeleting();
   }
 
-  /** Why no volume can be created for a claim of this class; empty if one can. */
+  /** Returns why no volume can be created for a claim of this class; empty if one can. */
   static Optional<String> obstacle(PersistentVolumeClaim claim, StorageClass storageClass) {
     var name = storageClass.name();
     var provisioner = storageClass.provisioner();
@@ -87,12 +83,11 @@ final class LocalVolume {
     return Optional.empty();
   }
 
-  /** Derived from the claim's uid, so that retries create only one volume. */
+  /** Derives the volume's name from the claim's uid, so that retries create only one volume. */
   static String name(PersistentVolumeClaim claim) {
     return "pvc-" + claim.uid();
   }
 
-  /** The volume for a claim. */
   static PersistentVolume of(PersistentVolumeClaim claim, StorageClass storageClass, String node, Path home) {
     var reclaim = storageClass.hasReclaimPolicy() ? storageClass.reclaimPolicyText() : "Delete";
     boolean sized = LocalStorage.isSized(storageClass);
