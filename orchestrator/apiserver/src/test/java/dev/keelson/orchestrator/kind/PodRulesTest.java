@@ -189,6 +189,14 @@ final class PodRulesTest {
   }
 
   @Test
+  void a_subscript_with_one_quote_is_refused() {
+    var errors = PODS.created("""
+        {spec: {containers: [{name: c, image: i,
+          env: [{name: A, valueFrom: {fieldRef: {fieldPath: "metadata.labels[']"}}}]}]}}""");
+    assertEquals("spec.containers[0].env[0].valueFrom.fieldRef.fieldPath", errors.substring(0, errors.indexOf(':')));
+  }
+
+  @Test
   void files_are_no_source_of_variables_in_1_32() {
     assertEquals("spec.containers[0].env[0].valueFrom: Invalid value: \"\": must specify one of: `fieldRef`,"
         + " `resourceFieldRef`, `configMapKeyRef` or `secretKeyRef`",

@@ -78,13 +78,17 @@ final class Environment {
       path.required("");
     } else if (!reference.apiVersion().is("v1") && !reference.legacyRules()) {
       path.invalid("error converting fieldPath: unsupported pod version: " + reference.apiVersion().text());
-    } else if (path.text().endsWith("']") && path.text().contains("['")) {
+    } else if (hasSubscript(path.text())) {
       subscript(reference, path.text());
     } else if (path.is("spec.host") && !path.legacyRules()) { // the old name
       Values.supported(path.with(TextNode.valueOf("spec.nodeName")), fields);
     } else if (!fields.contains(path.text())) {
       path.unsupported(fields);
     }
+  }
+
+  private static boolean hasSubscript(String path) {
+    return path.endsWith("']") && path.substring(0, path.length() - 2).contains("['");
   }
 
   private static void subscript(FieldValue reference, String path) {
