@@ -62,7 +62,7 @@ public final class SizedClaims {
     if (inTerm) {
       return;
     }
-    inTerm = true;
+    term.close(); // An earlier attempt may have failed half-way.
     var due = term.add(new WorkQueue<ObjectKey>(SystemTime.CLOCK, RETRIES));
     var writer = term.add(EventWriter.start(client, SystemTime.CLOCK));
     // The first agent creates the class "local". A cluster without agents gets neither class.
@@ -76,6 +76,7 @@ public final class SizedClaims {
     for (int i = 0; i < WORKERS; i++) {
       term.add(Workers.SYSTEM.named("claim expansion").start(() -> handleNext(due, expansion))::cancel);
     }
+    inTerm = true;
   }
 
   private void endTerm() {
