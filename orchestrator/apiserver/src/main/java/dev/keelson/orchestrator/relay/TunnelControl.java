@@ -35,7 +35,7 @@ final class TunnelControl {
   /** Returns when the connection is closed, the agent has stopped responding, or its node is not registered. */
   void run(Duration pingInterval, BooleanSupplier registered) {
     var output = tunnel.output();
-    var writer = Workers.SYSTEM.named("tunnel-writer").cleanUp(tunnel::close)
+    var writer = Workers.SYSTEM.named("tunnel-writer").dieOnFailure().cleanUp(tunnel::close)
         .start(() -> write(output, pingInterval, registered));
     try (tunnel) {
       var input = tunnel.input();
