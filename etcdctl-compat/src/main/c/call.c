@@ -21,10 +21,9 @@ enum { RENEWAL_BYTES = 1 << 20 };
 /* Frames wait here, so that a request that is short leaves as one packet. */
 static unsigned char outgoing[2 * FRAME_BYTES_MAX];
 static size_t waiting;
-static int64_t stream_window = WINDOW_BYTES_INITIAL, connection_window = WINDOW_BYTES_INITIAL;
-static int64_t initial_window = WINDOW_BYTES_INITIAL;
+static int64_t stream_window, connection_window, initial_window;
 
-static int call_stream = -1; /* 1 for the first call, 3 for the second */
+static int call_stream; /* 1 for the first call, 3 for the second */
 static char token[TOKEN_BYTES_MAX + 1];
 /* Gets the messages of a stream, and says whether to go on; NULL in a call with one answer. */
 static bool (*listener)(struct bytes message);
@@ -45,7 +44,8 @@ static void add_frame(int type, int flags, int stream, const void *payload, size
     flush();
   }
   unsigned char head[HEAD_BYTES] = {(unsigned char)(length >> 16), (unsigned char)(length >> 8), (unsigned char)length,
-      (unsigned char)type, (unsigned char)flags, 0, 0, 0, (unsigned char)stream};
+      (unsigned char)type, (unsigned char)flags, (unsigned char)(stream >> 24), (unsigned char)(stream >> 16),
+      (unsigned char)(stream >> 8), (unsigned char)stream};
   add(head, sizeof head);
   add(payload, length);
 }
@@ -67,10 +67,11 @@ static void add_headers(const char *method) {
   char path[64], timeout[24];
   snprintf(path, sizeof path, "/etcdserverpb.%s", method);
   snprintf(timeout, sizeof timeout, "%lldm", (long long)line.timeout_ms);
+  bool needs_leader = listener != NULL || strcmp(method, "Lease/LeaseKeepAlive") == 0;
   const char *const fields[][2] = {
       {":method", "POST"}, {":scheme", channel_scheme()}, {":path", path}, {":authority", channel_authority()},
       {"content-type", "application/grpc"}, {"user-agent", "keelson-etcdctl"}, {"te", "trailers"},
-      {"grpc-timeout", listener == NULL ? timeout : ""}, {"hasleader", listener == NULL ? "" : "true"}, {"token", token},
+      {"grpc-timeout", listener == NULL ? timeout : ""}, {"hasleader", needs_leader ? "true" : ""}, {"token", token},
   };
   size_t length = 0;
   for (size_t i = 0; i < sizeof fields / sizeof *fields; i++) {
@@ -291,13 +292,13 @@ static void take_window(void) {
 /* A stream may be silent for ever, but its server has to answer pings. The timer does not run while the listener prints. */
 static bool await_frame(void) {
   bool silent = !channel_is_readable_within(PING_PAUSE_MS);
-  hand_over_after(PING_TIMEOUT_MS);
+  set_timer(PING_TIMEOUT_MS);
   if (silent) {
     add_frame(PING, 0, 0, (unsigned char[8]){0}, 8);
     flush();
   }
   bool whole = read_frame();
-  hand_over_after(0);
+  set_timer(0);
   return whole;
 }
 
@@ -337,6 +338,11 @@ static void receive(void) {
 bool greet(void) {
   static const unsigned char settings[] = {0, 1, 0, 0, 0, 0, 0, 2, 0, 0, 0, 0, 0, 4, 0x7f, 0xff, 0xff, 0xff};
   static const unsigned char window[] = {0x7f, 0xff, 0, 0}; /* 2^31-1 less the initial window */
+  stream_window = connection_window = initial_window = WINDOW_BYTES_INITIAL;
+  call_stream = -1;
+  waiting = 0;
+  memset(token, 0, sizeof token);
+  state = OPEN;
   add("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n", 24);
   add_frame(SETTINGS, 0, 0, settings, sizeof settings);
   add_frame(WINDOW_UPDATE, 0, 0, window, sizeof window);

@@ -16,17 +16,17 @@ enum { ADDRESS_BYTES_MAX = 100 };
 
 static int connection = -1;
 static bool secure;
-static char address[ADDRESS_BYTES_MAX + 1];
+static char address[ADDRESS_BYTES_MAX + 1], parts[ADDRESS_BYTES_MAX + 1], *host, *port;
 
 /* Splits "host:port" or "[host]:port"; nothing else is understood. */
-static bool split(char *text, char **host, char **port) {
-  *port = strrchr(text, ':');
-  if (*port == NULL) {
+static bool split(char *text) {
+  port = strrchr(text, ':');
+  if (port == NULL) {
     return false;
   }
-  *(*port)++ = 0;
-  size_t length = strlen(text), digits = strspn(*port, "0123456789");
-  if (digits == 0 || digits > 5 || (*port)[digits] != 0 || atoi(*port) > UINT16_MAX) { /* glibc would truncate it */
+  *port++ = 0;
+  size_t length = strlen(text), digits = strspn(port, "0123456789");
+  if (digits == 0 || digits > 5 || port[digits] != 0 || atoi(port) > UINT16_MAX) { /* glibc would truncate it */
     return false;
   }
   bool bracketed = length > 2 && text[0] == '[' && text[length - 1] == ']';
@@ -34,14 +34,14 @@ static bool split(char *text, char **host, char **port) {
     text[length - 1] = 0;
     text++;
   }
-  *host = text;
+  host = text;
   const char *allowed = bracketed ? "0123456789abcdefABCDEF:." :
       "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789-.";
   return *text != 0 && text[strspn(text, allowed)] == 0;
 }
 
 /* Like Java, to the first address of a name, which is one of IPv4. */
-static bool connect_to(const char *host, const char *port) {
+bool channel_connect(void) {
   struct addrinfo wanted = {.ai_family = strchr(host, ':') == NULL ? AF_INET : AF_INET6, .ai_socktype = SOCK_STREAM};
   struct addrinfo *found;
   if (getaddrinfo(host, port, &wanted, &found) != 0) {
@@ -55,7 +55,13 @@ static bool connect_to(const char *host, const char *port) {
   return connected;
 }
 
-bool channel_open(const char *endpoint, size_t length) {
+const char *next_endpoint(const char *endpoint) {
+  const char *comma = strchr(endpoint, ',');
+  return comma == NULL ? NULL : comma + 1;
+}
+
+bool channel_select(const char *endpoint) {
+  size_t length = strcspn(endpoint, ",");
   static const char http[] = "http://", https[] = "https://";
   bool plain = strncmp(endpoint, http, sizeof http - 1) == 0;
   bool encrypted = strncmp(endpoint, https, sizeof https - 1) == 0;
@@ -63,19 +69,19 @@ bool channel_open(const char *endpoint, size_t length) {
   size_t scheme = plain ? sizeof http - 1 : encrypted ? sizeof https - 1 : 0;
   secure = encrypted || files;
   if ((plain && files) || length < scheme || length - scheme > ADDRESS_BYTES_MAX) {
-    hand_over(); /* also for files that nobody needs, which may be wrong */
+    return false; /* also for files that nobody needs, which may be wrong */
   }
-  char parts[ADDRESS_BYTES_MAX + 1] = {0}, *host, *port;
-  memcpy(parts, endpoint + scheme, length - scheme);
-  memcpy(address, parts, sizeof address);
-  if (!split(parts, &host, &port)) {
-    hand_over();
-  }
-  if (connect_to(host, port)) {
-    return !secure || tls_open(connection, host);
-  }
-  close(connection);
-  return false;
+  memcpy(address, endpoint + scheme, length - scheme);
+  address[length - scheme] = 0;
+  return split(strcpy(parts, address)) && (!secure || tls_is_configured());
+}
+
+bool channel_handshake(void) {
+  return !secure || tls_open(connection, host);
+}
+
+void channel_abort(void) {
+  shutdown(connection, SHUT_RDWR);
 }
 
 const char *channel_scheme(void) {
@@ -121,8 +127,7 @@ bool channel_write(const void *from, size_t length) {
 }
 
 void channel_close(void) {
-  if (secure) {
-    tls_close();
-  }
+  tls_close();
   close(connection);
+  connection = -1;
 }

@@ -1,6 +1,7 @@
 #define _GNU_SOURCE
 #include "quick.h"
 
+#include <fcntl.h>
 #include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -25,7 +26,7 @@ static char **environment;
 /* Runs in the signal handler as well: nothing here may allocate. */
 void hand_over(void) {
   sigset_t alarm;
-  hand_over_after(0);
+  set_timer(0);
   signal(SIGALRM, SIG_DFL);
   signal(SIGPIPE, SIG_DFL);
   if ((line.command & (LOCK | ELECT)) != 0) {
@@ -34,24 +35,26 @@ void hand_over(void) {
   sigemptyset(&alarm);
   sigaddset(&alarm, SIGALRM);
   sigprocmask(SIG_UNBLOCK, &alarm, NULL);
+  fcntl(record_file, F_SETFD, 0); /* Java inherits it, but the command of "lock" does not */
   execve(launcher[0], launcher, environment);
   static const char lost[] = "etcdctl: failed to run the launcher script to start Java\n";
   _exit(write(STDERR_FILENO, lost, sizeof lost - 1) < 0 ? 126 : 127);
 }
 
-static void out_of_time(int signal) {
+void out_of_time(int signal) {
   (void)signal;
   hand_over();
 }
 
-void hand_over_after(int64_t millis) {
-  struct itimerval once = {{0, 0}, {millis / 1000, millis % 1000 * 1000}};
-  setitimer(ITIMER_REAL, &once, NULL);
+/* The timer repeats, because channel_abort has no effect before the socket exists. */
+void set_timer(int64_t millis) {
+  struct itimerval timer = {{0, 100000}, {millis / 1000, millis % 1000 * 1000}};
+  setitimer(ITIMER_REAL, &timer, NULL);
 }
 
 /* Without the timer, Java cannot get half a note. */
 void note_for_now(const char *text) {
-  hand_over_after(0);
+  set_timer(0);
   snprintf(notes + lasting, sizeof notes - lasting, "%s", text);
 }
 
@@ -72,7 +75,7 @@ void record_up_to(size_t bytes) {
   }
   struct rlimit size = {RLIM_INFINITY, RLIM_INFINITY};
   getrlimit(RLIMIT_FSIZE, &size); /* "ulimit -f" counts for this file too, and would kill us after the request */
-  if (size.rlim_cur != RLIM_INFINITY || (record_file = memfd_create("record", 0)) < 0) {
+  if (size.rlim_cur != RLIM_INFINITY || (record_file = memfd_create("record", MFD_CLOEXEC)) < 0) {
     hand_over();
   }
   char text[32];
@@ -108,6 +111,10 @@ void hold_signals(void) {
 void *allocate(size_t length) {
   void *memory = malloc(length);
   if (memory == NULL) {
+    if (strstr(notes, " held") != NULL) {
+      fprintf(stderr, "Error: out of memory\n"); /* Java would run the command of "lock" again */
+      _exit(1);
+    }
     if (strstr(notes, " late") != NULL) {
       note_for_now(""); /* the server has responded in time */
     }

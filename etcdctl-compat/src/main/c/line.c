@@ -208,11 +208,12 @@ static int read_letter(const char *letter, const char *next) {
   return read_flag(letter[0] == 'w' ? "write-out" : "listen", next);
 }
 
-static void add_word(const char *word) {
+static void add_word(char *word) {
   if (line.count < WORDS_MAX) {
     line.words[line.count] = text_bytes(word);
   }
-  line.count++;
+  line.texts[line.count++] = word;
+  line.texts[line.count] = NULL;
 }
 
 /* Returns how many further arguments belong to it. */
@@ -255,8 +256,9 @@ static void read_variable(const char *variable) {
 extern char **environ;
 
 void read_line(int count, char **arguments) {
+  line.texts = allocate(((size_t)count + 1) * sizeof *line.texts);
   for (int i = 0; i < count; i++) {
-    const char *argument = arguments[i];
+    char *argument = arguments[i];
     if (line.count_before_dashes >= 0 || argument[0] != '-' || argument[1] == 0) {
       if (line.command == 0) {
         i += read_command(arguments + i);

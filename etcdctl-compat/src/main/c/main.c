@@ -3,7 +3,6 @@
 
 #include <fcntl.h>
 #include <stdio.h>
-#include <string.h>
 #include <time.h>
 #include <unistd.h>
 
@@ -14,12 +13,12 @@ enum { RECORD_BYTES_MAX = 48 << 10 };
 
 /* To the first endpoint that answers; but the status of one endpoint cannot be had from the next. */
 static bool reach(void) {
-  for (const char *from = line.endpoints; from != NULL;) {
-    const char *comma = strchr(from, ',');
-    if (channel_open(from, comma == NULL ? strlen(from) : (size_t)(comma - from))) {
-      return greet();
+  for (line.endpoint = line.endpoints; line.endpoint != NULL && channel_select(line.endpoint);) {
+    if (channel_connect()) {
+      return channel_handshake() && greet();
     }
-    from = comma == NULL || line.command == STATUS ? NULL : comma + 1;
+    channel_close();
+    line.endpoint = line.command == STATUS ? NULL : next_endpoint(line.endpoint);
   }
   return false;
 }
@@ -27,11 +26,11 @@ static bool reach(void) {
 /* Returns only after a success. Java would send the request again. */
 struct bytes ask_repeatable(const char *method, struct bytes request) {
   struct bytes answer;
-  hand_over_after(PATIENCE_MS);
+  set_timer(PATIENCE_MS);
   if (!ask(method, request, &answer)) {
     hand_over();
   }
-  hand_over_after(0);
+  set_timer(0);
   return answer;
 }
 
@@ -40,7 +39,7 @@ static struct bytes ask_once(const char *method, struct bytes request) {
   struct bytes answer;
   note_call(method);
   note_for_now(" late");
-  hand_over_after(line.timeout_ms);
+  set_timer(line.timeout_ms);
   bool succeeded = ask(method, request, &answer);
   note_for_now("");
   if (!succeeded) {
@@ -49,7 +48,7 @@ static struct bytes ask_once(const char *method, struct bytes request) {
   return answer;
 }
 
-static int64_t now_ns(void) {
+int64_t now_ns(void) {
   struct timespec now;
   clock_gettime(CLOCK_MONOTONIC, &now);
   return now.tv_sec * INT64_C(1000000000) + now.tv_nsec;
@@ -108,7 +107,7 @@ int main(int count, char **arguments) {
   record_up_to(SIZE_MAX);
   catch_alarm();
   int64_t begin_ns = now_ns();
-  hand_over_after(line.dial_ms < PATIENCE_MS ? line.dial_ms : PATIENCE_MS);
+  set_timer(line.dial_ms < PATIENCE_MS ? line.dial_ms : PATIENCE_MS);
   if (!reach()) {
     hand_over();
   }
@@ -119,7 +118,7 @@ int main(int count, char **arguments) {
     case HEALTH: check_health(message, begin_ns); channel_close(); break;
     case WATCH: watch(message); hand_over();
     case LOCK:
-    case ELECT: stand_in_line(ask_repeatable(line.method, message)); hand_over();
+    case ELECT: stand_in_line(ask_repeatable(line.method, message)); break;
     case RENEW: ask_repeatable(line.method, message); hand_over(); /* so that the lease lasts until Java renews it */
     default: run_unary(message);
   }

@@ -1,7 +1,7 @@
 /*
  * The beginning of an etcdctl command, without Java, which takes longer to start than most commands take. This program sends
- * the first requests, and prints only plain successes. All else is handed over to the Java program, so there is one place for
- * every message. docs/decisions/0009-etcdctl.md has more.
+ * the first requests, prints plain successes, and holds locks that were free. All else is handed over to the Java program, so
+ * that messages have one place. docs/decisions/0009-etcdctl.md has more.
  */
 #ifndef QUICK_H
 #define QUICK_H
@@ -23,7 +23,7 @@ enum command {
   NAME_LIST = 1 << 20, ANY = (1 << 21) - 1
 };
 
-/* Further words are only counted. */
+/* Further words are only in line.texts. */
 enum { WORDS_MAX = 4 };
 
 /* The command line with the environment, once every flag in it is known. */
@@ -31,7 +31,9 @@ struct line {
   int command;
   const char *method; /* of the first request */
   struct bytes words[WORDS_MAX];
+  char **texts;       /* all words, followed by NULL */
   int count, count_before_dashes; /* the latter is -1 without "--" */
+  const char *endpoint; /* points into endpoints, at the one in use */
   const char *endpoints, *cacert, *cert, *key, *user, *password, *new_password;
   int64_t timeout_ms, dial_ms, format, limit, revision, lease, order, target, serializable, ttl;
   int64_t unverified, hex, prefix, from_key, keys_only, values_only, previous, ignore_lease, ignore_value;
@@ -48,7 +50,8 @@ bool is_plain_output(void);
 /* handover.c: Java takes the place of this process. Handover.java has the meaning of the notes. */
 void prepare_handover(char **command);
 void catch_alarm(void);
-void hand_over_after(int64_t millis);  /* 0 stops the timer */
+void out_of_time(int signal);          /* handles the timer, except while a lock is held */
+void set_timer(int64_t millis);        /* 0 stops it */
 void note(const char *text);           /* both stop the timer */
 void note_for_now(const char *text);   /* until the next note of either kind */
 void note_call(const char *method);    /* Java takes its outcome from the record, and does not send it again */
@@ -93,14 +96,20 @@ void flush_output(void);
 enum until { UNTIL_END, UNTIL_ONE_LINE, UNTIL_THREE_BLANK_LINES };
 struct bytes read_input(enum until until);
 
-/* recipe.c, watch.c */
+/* recipe.c, hold.c, spawn.c, watch.c */
 void put_recipe(void);
 void stand_in_line(struct bytes first_answer);
+void hold(struct bytes granted, struct bytes pair, uint64_t revision);
+int start_command(struct bytes key, uint64_t revision); /* returns the process ID */
 void put_watch(void);
 void watch(struct bytes request);
 
 /* channel.c: a connection, with TLS if need be. All functions wait; the timer in handover.c ends that. */
-bool channel_open(const char *endpoint, size_t length);
+const char *next_endpoint(const char *endpoint); /* NULL after the last in the list */
+bool channel_select(const char *endpoint);       /* false if only Java can use it */
+bool channel_connect(void);
+bool channel_handshake(void);
+void channel_abort(void);                        /* safe in a signal handler; makes the waiting function fail */
 const char *channel_scheme(void);
 const char *channel_authority(void);
 bool channel_is_readable_within(int millis);
@@ -109,6 +118,7 @@ bool channel_write(const void *from, size_t length);
 void channel_close(void);
 
 /* tls.c */
+bool tls_is_configured(void);
 bool tls_open(int socket, const char *host);
 bool tls_has_pending(void);
 bool tls_read(void *to, size_t length);
@@ -122,6 +132,7 @@ bool ask(const char *method, struct bytes request, struct bytes *answer);
 void follow(const char *method, struct bytes request, bool (*listener)(struct bytes message));
 
 /* main.c */
+int64_t now_ns(void);
 struct bytes ask_repeatable(const char *method, struct bytes request);
 
 #endif

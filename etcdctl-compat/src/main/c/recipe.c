@@ -1,4 +1,4 @@
-/* lock and elect: takes a place in the line of candidates, with the requests of Candidacy.java. Java does the rest. */
+/* lock and elect: takes a place in the line of candidates, with the requests of Candidacy.java. Java waits for others. */
 #include "quick.h"
 
 #include <stdio.h>
@@ -6,9 +6,6 @@
 
 /* The TTL of a candidate in an election, as in etcd's client. */
 enum { ELECT_SECONDS = 60 };
-/* Nobody renews the lease while Java starts, which takes many seconds on an overloaded machine. So a key with a shorter lease
- * is not reported as held until Java has renewed it. */
-enum { SAFE_SECONDS = 60 };
 enum { TARGET_CREATE = 1, SORT_ASCEND = 1, SORT_BY_CREATE = 2 };
 
 /* NAME/ followed by the suffix. */
@@ -29,6 +26,11 @@ static void put_oldest(void) {
 void put_recipe(void) {
   if (line.command == LOCK ? line.count == 0 : line.count != (line.listen ? 1 : 2)) {
     hand_over();
+  }
+  for (const char *endpoint = line.endpoints; endpoint != NULL; endpoint = next_endpoint(endpoint)) {
+    if (!channel_select(endpoint)) {
+      hand_over(); /* the renewals may need any of them */
+    }
   }
   if (line.listen) {
     line.method = "KV/Range";
@@ -73,9 +75,9 @@ static struct bytes candidacy(struct bytes key, int64_t lease) {
 void stand_in_line(struct bytes first_answer) {
   note_call(line.method);
   hold_signals();
-  uint64_t lease = find_field(first_answer, 2).value, seconds = find_field(first_answer, 3).value;
+  uint64_t lease = find_field(first_answer, 2).value;
   if (line.listen || lease == 0) {
-    return;
+    hand_over();
   }
   char id[17];
   snprintf(id, sizeof id, "%llx", (unsigned long long)lease);
@@ -85,9 +87,8 @@ void stand_in_line(struct bytes first_answer) {
   struct bytes oldest_key = find_field(oldest, 1).content;
   bool first = find_field(answer, 2).value != 0 && oldest_key.length == key.length &&
       memcmp(oldest_key.at, key.at, key.length) == 0;
-  if (first && seconds >= SAFE_SECONDS && is_plain_output() && (line.command == ELECT || line.count == 1)) {
-    note(" printed");
-    print_pair(oldest, true);
-    flush_output();
+  if (!first || !is_plain_output()) {
+    hand_over();
   }
+  hold(first_answer, oldest, find_field(find_field(answer, 1).content, 3).value);
 }

@@ -30,6 +30,7 @@ static int (*SSL_has_pending)(const SSL *ssl);
 static int (*SSL_read)(SSL *ssl, void *to, int length);
 static int (*SSL_write)(SSL *ssl, const void *from, int length);
 static int (*SSL_shutdown)(SSL *ssl);
+static void (*SSL_free)(SSL *ssl);
 
 enum { SSL_FILETYPE_PEM = 1, SSL_VERIFY_NONE = 0, SSL_VERIFY_PEER = 1 };
 enum { SSL_CTRL_SET_TLSEXT_HOSTNAME = 55, SSL_CTRL_SET_MIN_PROTO_VERSION = 123, TLS1_2_VERSION = 0x303 };
@@ -53,7 +54,7 @@ static bool load(void) {
       FUNCTION(X509_VERIFY_PARAM_set1_host), FUNCTION(X509_VERIFY_PARAM_set1_ip_asc),
       FUNCTION(X509_VERIFY_PARAM_set_hostflags), FUNCTION(SSL_set_fd), FUNCTION(SSL_connect),
       FUNCTION(SSL_get0_alpn_selected), FUNCTION(SSL_read), FUNCTION(SSL_write), FUNCTION(SSL_shutdown),
-      FUNCTION(SSL_has_pending),
+      FUNCTION(SSL_has_pending), FUNCTION(SSL_free),
   };
   void *library = dlopen("libssl.so.3", RTLD_NOW);
   for (size_t i = 0; i < sizeof functions / sizeof *functions; i++) {
@@ -96,15 +97,19 @@ static bool expect(const char *host) {
           SSL_ctrl(ssl, SSL_CTRL_SET_TLSEXT_HOSTNAME, 0, (void *)(uintptr_t)host) == 1);
 }
 
+/* Without --cacert, the authorities are those that Java trusts. */
+bool tls_is_configured(void) {
+  return (line.cert == NULL) == (line.key == NULL) && (line.cacert != NULL || line.unverified);
+}
+
 bool tls_open(int socket, const char *host) {
-  /* Without --cacert, the authorities are those that Java trusts. */
-  if ((line.cert == NULL) != (line.key == NULL) || (line.cacert == NULL && !line.unverified) || !load()) {
-    hand_over();
+  static SSL_CTX *shared;
+  if (shared == NULL && load()) {
+    shared = context();
   }
-  SSL_CTX *made = context();
-  if (made == NULL || (ssl = SSL_new(made)) == NULL || !expect(host) || SSL_set_fd(ssl, socket) != 1 ||
+  if (shared == NULL || (ssl = SSL_new(shared)) == NULL || !expect(host) || SSL_set_fd(ssl, socket) != 1 ||
       SSL_connect(ssl) != 1) {
-    hand_over();
+    return false;
   }
   const unsigned char *protocol;
   unsigned length;
@@ -145,5 +150,9 @@ bool tls_write(const void *from, size_t length) {
 }
 
 void tls_close(void) {
-  SSL_shutdown(ssl);
+  if (ssl != NULL) {
+    SSL_shutdown(ssl);
+    SSL_free(ssl);
+    ssl = NULL;
+  }
 }

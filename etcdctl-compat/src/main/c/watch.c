@@ -75,6 +75,6 @@ static bool take_response(struct bytes response) {
 
 void watch(struct bytes request) {
   record_up_to(0);
-  hand_over_after(0);
+  set_timer(0);
   follow(line.method, request, take_response);
 }

@@ -15,11 +15,11 @@ ld -r -o "$out/program.o" "$out"/*.part.o
 changes=(--rename-section .data=program_data --rename-section .bss=program_bss)
 aliases=()
 for name in main malloc free execve _exit getaddrinfo connect poll recv send read write mmap fwrite fprintf \
-  clock_gettime; do
+  clock_gettime sigtimedwait posix_spawnp; do
   changes+=(--redefine-sym "$name=mock_$name")
 done
 for name in socket setsockopt freeaddrinfo close fcntl memfd_create lseek dup2 fflush dlopen setitimer signal \
-  sigprocmask signalfd getrlimit isatty; do
+  sigprocmask signalfd getrlimit isatty shutdown setenv waitpid; do
   changes+=(--redefine-sym "$name=mock_$name")
   aliases+=("-Wl,--defsym=mock_$name=mock_zero")
 done

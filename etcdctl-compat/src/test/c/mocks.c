@@ -6,8 +6,10 @@
 #include "../../main/c/quick.h"
 #include "fuzz.h"
 
+#include <errno.h>
 #include <netdb.h>
 #include <setjmp.h>
+#include <signal.h>
 #include <stdarg.h>
 #include <stdbool.h>
 #include <stdio.h>
@@ -92,8 +94,8 @@ static bool check_sent(void) {
       bool login = strcmp(path + strlen(package), "Auth/Authenticate") == 0;
       REQUIRE(!login || length == 0, "the login comes first");
       requests += !login;
-      REQUIRE(requests <= ((line.command & (HEALTH | LOCK | ELECT)) != 0 ? 2U : 1U),
-          "only endpoint health, lock and elect send a second request");
+      REQUIRE(requests <= ((line.command & (LOCK | ELECT)) != 0 ? 3U : line.command == HEALTH ? 2U : 1U),
+          "only endpoint health, lock and elect send further requests");
       length += (size_t)sprintf(calls + length, " call=%s", path + strlen(package));
       calls_to_note = (line.command & (HEALTH | LOCK | ELECT | WATCH | RENEW)) == 0 ? length : calls_to_note;
     }
@@ -136,8 +138,9 @@ int mock_execve(const char *path, char **arguments, char **variables) {
   check_sent();
   REQUIRE(strlen(noted) >= calls_to_note, "Java is told that the request was sent");
   REQUIRE(strncmp(noted, calls, strlen(noted)) == 0, "Java is told only of requests that were sent, in their order");
+  REQUIRE(strstr(notes, " held") == NULL, "Java does not take over a lock that is held");
   REQUIRE(strstr(notes, " late") == NULL, "only the timer makes a response late");
-  bool continues = strstr(notes, " printed") != NULL || strstr(notes, " revision=") != NULL;
+  bool continues = strstr(notes, " status=") != NULL || strstr(notes, " revision=") != NULL;
   REQUIRE(now.printed == 0 || continues, "nothing is printed that Java prints again");
   REQUIRE(strstr(calls, "KV/Txn") == NULL || line.command == TXN || strstr(notes, " signals") != NULL,
       "signals are held before there is a key to release");
@@ -163,6 +166,15 @@ int mock_connect(void) {
 
 int mock_poll(void) {
   return !fails(6);
+}
+
+/* The holder of a lock gets its signal before the first renewal. */
+int mock_sigtimedwait(void) {
+  return SIGTERM;
+}
+
+int mock_posix_spawnp(void) {
+  return ENOENT;
 }
 
 static ssize_t take(const struct part *from, size_t *taken, void *to, size_t length) {

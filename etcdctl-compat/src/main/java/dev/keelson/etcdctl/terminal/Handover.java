@@ -3,6 +3,7 @@ package dev.keelson.etcdctl.terminal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 
 /** The notes of {@code etcdctl-quick} on what it did before Java took its place; none if it did not run. */
 public record Handover(List<String> notes) {
@@ -41,9 +42,10 @@ public record Handover(List<String> notes) {
     return notes.contains("signals");
   }
 
-  /** Whether the key of a lock or election was printed, because it was the oldest. */
-  public boolean hasPrinted() {
-    return notes.contains("printed");
+  /** Present if only the release of a lock is left: its command's status as from waitpid(2), or 0 without one. */
+  public OptionalInt status() {
+    var statuses = values("status=");
+    return statuses.isEmpty() ? OptionalInt.empty() : OptionalInt.of(Integer.parseInt(statuses.getFirst()));
   }
 
   /** Where a watch has to continue; {@code otherwise} if it has not begun. */

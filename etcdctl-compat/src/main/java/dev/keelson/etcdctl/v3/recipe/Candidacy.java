@@ -78,11 +78,8 @@ final class Candidacy {
     if (inLine) {
       standInLine(value); // only reads the response that the C program got
     }
-    if (handover.hasPrinted() && unopposed != null) {
-      return unopposed; // we lead already: a request that waits for the servers would hide the loss of the lease
-    }
     // A lease that was granted before Java started may have expired since. That only costs our place in the line.
-    if (handover.holdsSignals() && !handover.hasPrinted() && !lease.awaitRenewal()) {
+    if (handover.holdsSignals() && !lease.awaitRenewal()) {
       inLine = false;
       unopposed = null;
       lease = HeldLease.grant(client, ttlSeconds, time);

@@ -1,6 +1,7 @@
 package dev.keelson.etcdctl.v3.recipe;
 
 import dev.keelson.etcdctl.grpc.RpcException;
+import dev.keelson.etcdctl.process.ExitStatus;
 import dev.keelson.etcdctl.process.Program;
 import dev.keelson.etcdctl.terminal.Failure;
 import dev.keelson.etcdctl.v3.client.ErrorText;
@@ -8,6 +9,7 @@ import dev.keelson.etcdctl.v3.kv.RangeReport;
 import dev.keelson.etcdctl.v3.session.Session;
 import dev.keelson.etcdctl.v3.session.Words;
 import java.util.List;
+import java.util.function.Supplier;
 
 /** {@code lock}: holds a lock while a command runs, or until a signal ends it. */
 final class LockCommand {
@@ -33,6 +35,11 @@ final class LockCommand {
       hold(session, candidacy, "", "session expired");
       return;
     }
+    var ended = session.handover().status();
+    if (ended.isPresent()) {
+      execute(candidacy, () -> new ExitStatus(ended.getAsInt()));
+      return;
+    }
     long revision;
     try (var _ = Signals.interrupt(session.terminal())) {
       var own = candidacy.acquire("");
@@ -43,7 +50,7 @@ final class LockCommand {
     }
     execute(candidacy, new Program(command, session.terminal()).withoutInput()
         .defaultVariable("ETCD_LOCK_KEY", Words.text(candidacy.key()))
-        .defaultVariable("ETCD_LOCK_REV", Long.toString(revision)));
+        .defaultVariable("ETCD_LOCK_REV", Long.toString(revision))::run);
   }
 
   /**
@@ -53,13 +60,14 @@ final class LockCommand {
    */
   static void hold(Session session, Candidacy candidacy, String value, String expired)
       throws RpcException, InterruptedException {
-    var printed = session.handover().hasPrinted();
+    if (session.handover().status().isPresent()) {
+      release(candidacy);
+      return;
+    }
+    var printed = false;
     try (var _ = Signals.interrupt(session.terminal())) {
-      var own = candidacy.acquire(value);
-      if (!printed) {
-        session.report(new RangeReport(own, false));
-        printed = true;
-      }
+      session.report(new RangeReport(candidacy.acquire(value), false));
+      printed = true;
       candidacy.awaitLoss();
       throw Failure.error(expired);
     } catch (InterruptedException signal) {
@@ -70,9 +78,10 @@ final class LockCommand {
     }
   }
 
-  private static void execute(Candidacy candidacy, Program command) throws RpcException, InterruptedException {
+  private static void execute(Candidacy candidacy, Supplier<ExitStatus> command)
+      throws RpcException, InterruptedException {
     try {
-      command.run().requireSuccess();
+      command.get().requireSuccess();
     } catch (Failure failed) {
       release(candidacy);
       throw failed;
