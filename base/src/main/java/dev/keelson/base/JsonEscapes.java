@@ -5,10 +5,10 @@ package dev.keelson.base;
  * JavaScript, are escaped.
  */
 public final class JsonEscapes {
-  /** Of Go before 1.22, which etcd 3.4 is built with. */
+  /** etcd 3.4 is built with Go before 1.22. */
   public static final JsonEscapes ETCD = new JsonEscapes("\"\\\n\r\t", "\"\\nrt");
 
-  /** Of Go since 1.22, which Kubernetes 1.32 is built with. */
+  /** Kubernetes is built with Go 1.22 or later, which has two more escapes of one letter. */
   public static final JsonEscapes KUBERNETES = new JsonEscapes("\"\\\n\r\t\b\f", "\"\\nrtbf");
 
   private final String[] ascii = new String[0x80];

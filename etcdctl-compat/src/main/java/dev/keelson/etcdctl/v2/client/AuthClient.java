@@ -1,12 +1,12 @@
 package dev.keelson.etcdctl.v2.client;
 
+import dev.keelson.base.GoJson;
 import dev.keelson.etcdctl.v2.http.HttpAnswer;
 import dev.keelson.etcdctl.v2.http.HttpRequest;
 import dev.keelson.etcdctl.v2.http.RequestTimeouts;
 import dev.keelson.etcdctl.v2.json.Json;
 import dev.keelson.etcdctl.v2.json.JsonException;
 import dev.keelson.etcdctl.v2.json.JsonReader;
-import dev.keelson.etcdctl.v2.json.JsonWriter;
 import java.util.List;
 import java.util.function.Supplier;
 
@@ -45,7 +45,7 @@ public final class AuthClient {
   }
 
   /** Creates or changes a user or a role, and returns whether it is new. */
-  public boolean put(String path, JsonWriter json) throws ClientException {
+  public boolean put(String path, GoJson json) throws ClientException {
     return call(HttpRequest.json("PUT", AUTH + path, json.toString())).status() == 201;
   }
 

@@ -1,10 +1,10 @@
 package dev.keelson.etcdctl.v2.client;
 
+import dev.keelson.base.GoJson;
 import dev.keelson.etcdctl.v2.http.HttpAnswer;
 import dev.keelson.etcdctl.v2.json.Json;
 import dev.keelson.etcdctl.v2.json.JsonException;
 import dev.keelson.etcdctl.v2.json.JsonReader;
-import dev.keelson.etcdctl.v2.json.JsonWriter;
 import java.util.Optional;
 
 /**
@@ -40,10 +40,10 @@ public record KeyEvent(String action, Node node, Optional<Node> before, String i
   }
 
   public String toJson() {
-    var json = new JsonWriter().open('{').name("action").string(action).name("node");
+    var json = new GoJson().openObject().name("action").text(action).name("node");
     node.writeTo(json);
     json.name("prevNode");
-    before.ifPresentOrElse(node -> node.writeTo(json), () -> json.raw("null"));
-    return json.close('}').toString();
+    before.ifPresentOrElse(node -> node.writeTo(json), () -> json.literal("null"));
+    return json.closeObject().toString();
   }
 }

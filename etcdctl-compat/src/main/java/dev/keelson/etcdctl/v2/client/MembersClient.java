@@ -1,12 +1,12 @@
 package dev.keelson.etcdctl.v2.client;
 
+import dev.keelson.base.GoJson;
 import dev.keelson.etcdctl.v2.http.HttpAnswer;
 import dev.keelson.etcdctl.v2.http.HttpRequest;
 import dev.keelson.etcdctl.v2.http.RequestTimeouts;
 import dev.keelson.etcdctl.v2.json.Json;
 import dev.keelson.etcdctl.v2.json.JsonException;
 import dev.keelson.etcdctl.v2.json.JsonReader;
-import dev.keelson.etcdctl.v2.json.JsonWriter;
 import java.util.List;
 import java.util.function.Supplier;
 
@@ -54,7 +54,7 @@ public final class MembersClient {
   }
 
   private static String peerUrls(List<String> urls) {
-    return new JsonWriter().open('{').name("peerURLs").strings(urls).close('}').toString();
+    return new GoJson().openObject().name("peerURLs").texts(urls).closeObject().toString();
   }
 
   /** The first status is the good one; answers with the others say in a message what is wrong. */

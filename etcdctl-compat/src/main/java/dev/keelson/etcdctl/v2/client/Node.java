@@ -1,7 +1,7 @@
 package dev.keelson.etcdctl.v2.client;
 
+import dev.keelson.base.GoJson;
 import dev.keelson.etcdctl.v2.json.Json;
-import dev.keelson.etcdctl.v2.json.JsonWriter;
 import java.util.List;
 import java.util.Optional;
 
@@ -24,24 +24,24 @@ public record Node(String key, boolean isDirectory, String value, Optional<List<
   }
 
   /** In the shape of the Go client's own record, which is not the server's. */
-  void writeTo(JsonWriter json) {
-    json.open('{').name("key").string(key);
+  void writeTo(GoJson json) {
+    json.openObject().name("key").text(key);
     if (isDirectory) {
-      json.name("dir").raw("true");
+      json.name("dir").bool(true);
     }
-    json.name("value").string(value).name("nodes");
+    json.name("value").text(value).name("nodes");
     nodes.ifPresentOrElse(children -> {
-      json.open('[');
-      children.forEach(child -> child.writeTo(json.comma()));
-      json.close(']');
-    }, () -> json.raw("null"));
-    json.name("createdIndex").raw(createdIndex).name("modifiedIndex").raw(modifiedIndex);
+      json.openArray();
+      children.forEach(child -> child.writeTo(json));
+      json.closeArray();
+    }, () -> json.literal("null"));
+    json.name("createdIndex").literal(createdIndex).name("modifiedIndex").literal(modifiedIndex);
     if (!expiry.at().isEmpty()) {
-      json.name("expiration").string(expiry.at());
+      json.name("expiration").text(expiry.at());
     }
     if (!expiry.ttl().equals("0")) {
-      json.name("ttl").raw(expiry.ttl());
+      json.name("ttl").literal(expiry.ttl());
     }
-    json.close('}');
+    json.closeObject();
   }
 }

@@ -1,9 +1,9 @@
 package dev.keelson.etcdctl.v2.command;
 
+import dev.keelson.base.GoJson;
 import dev.keelson.etcdctl.v2.client.AuthClient;
 import dev.keelson.etcdctl.v2.client.ClientException;
 import dev.keelson.etcdctl.v2.flag.Flag;
-import dev.keelson.etcdctl.v2.json.JsonWriter;
 import java.io.IOException;
 import java.util.List;
 
@@ -51,7 +51,7 @@ final class RoleCommands {
     if (exists(auth, role)) {
       throw Failures.plain("Role " + role + " already exists");
     }
-    auth.put(AuthClient.named(ROLES, role), new JsonWriter().open('{').name("role").string(role).close('}'));
+    auth.put(AuthClient.named(ROLES, role), new GoJson().openObject().name("role").text(role).closeObject());
     session.print("Role " + role + " created");
   }
 
@@ -89,19 +89,19 @@ final class RoleCommands {
     if (!path.startsWith("/")) {
       throw Failures.plain("Not canonical path; please use `--path=/" + path + "`");
     }
-    var json = new JsonWriter().open('{').name("role").string(role).name(how).open('{').name("kv").open('{');
+    var json = new GoJson().openObject().name("role").text(role).name(how).openObject().name("kv").openObject();
     access(session, path, json);
-    session.auth().put(AuthClient.named(ROLES, role), json.close('}').close('}').close('}'));
+    session.auth().put(AuthClient.named(ROLES, role), json.closeObject().closeObject().closeObject());
     session.print("Role " + role + " updated");
   }
 
-  private static void access(Session session, String path, JsonWriter json) {
+  private static void access(Session session, String path, GoJson json) {
     var flags = session.flags();
     int rights = (flags.truth("read") ? 1 : 0) + (flags.truth("write") ? 1 : 0) + (flags.truth("readwrite") ? 1 : 0);
     if (rights != 1) {
       throw Failures.plain("Please specify exactly one of --read, --write or --readwrite");
     }
-    json.name("read").strings(flags.truth("write") ? List.of() : List.of(path))
-        .name("write").strings(flags.truth("read") ? List.of() : List.of(path));
+    json.name("read").texts(flags.truth("write") ? List.of() : List.of(path))
+        .name("write").texts(flags.truth("read") ? List.of() : List.of(path));
   }
 }

@@ -1,9 +1,9 @@
 package dev.keelson.etcdctl.v2.command;
 
+import dev.keelson.base.GoJson;
 import dev.keelson.etcdctl.v2.client.AuthClient;
 import dev.keelson.etcdctl.v2.client.ClientException;
 import dev.keelson.etcdctl.v2.flag.Flag;
-import dev.keelson.etcdctl.v2.json.JsonWriter;
 import java.io.IOException;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -85,7 +85,7 @@ final class UserCommands {
     if (roles.isEmpty()) {
       throw Failures.plain("No roles specified; please use `--roles`");
     }
-    var json = new JsonWriter().open('{').name("user").string(user).name(how).strings(roles).close('}');
+    var json = new GoJson().openObject().name("user").text(user).name(how).texts(roles).closeObject();
     session.auth().put(AuthClient.named(USERS, user), json);
     session.print("User " + user + " updated");
   }
@@ -100,8 +100,8 @@ final class UserCommands {
     session.print("Password updated");
   }
 
-  private static JsonWriter withPassword(String user, String password) {
-    var json = new JsonWriter().open('{').name("user").string(user);
-    return (password.isEmpty() ? json : json.name("password").string(password)).close('}');
+  private static GoJson withPassword(String user, String password) {
+    var json = new GoJson().openObject().name("user").text(user);
+    return (password.isEmpty() ? json : json.name("password").text(password)).closeObject();
   }
 }

@@ -2,8 +2,9 @@ package dev.keelson.etcdctl.v3.cluster;
 
 import com.google.protobuf.Message;
 import dev.keelson.api.proto.etcd.HashKVResponse;
+import dev.keelson.base.GoJson;
 import dev.keelson.etcdctl.v3.report.Fields;
-import dev.keelson.etcdctl.v3.report.GoJson;
+import dev.keelson.etcdctl.v3.report.MessageJson;
 import dev.keelson.etcdctl.v3.report.Report;
 import dev.keelson.etcdctl.v3.report.Reporter;
 import dev.keelson.etcdctl.v3.report.Table;
@@ -45,10 +46,13 @@ record HashReport(List<Entry> entries) implements Report {
 
   @Override
   public void json(GoJson json) {
-    json.list(entries, entry -> json.object(() -> {
-      json.name("Endpoint").string(entry.endpoint()).name("HashKV");
-      json.message(entry.answer().toBuilder().clearHashRevision().build());
-    }));
+    json.openArray();
+    for (var entry : entries) {
+      json.openObject().name("Endpoint").text(entry.endpoint());
+      MessageJson.write(json.name("HashKV"), entry.answer().toBuilder().clearHashRevision().build());
+      json.closeObject();
+    }
+    json.closeArray();
   }
 
   @Override

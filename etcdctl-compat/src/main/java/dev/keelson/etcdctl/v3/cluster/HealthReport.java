@@ -1,9 +1,9 @@
 package dev.keelson.etcdctl.v3.cluster;
 
 import com.google.protobuf.Message;
+import dev.keelson.base.GoJson;
 import dev.keelson.etcdctl.terminal.Terminal;
 import dev.keelson.etcdctl.v3.report.Fields;
-import dev.keelson.etcdctl.v3.report.GoJson;
 import dev.keelson.etcdctl.v3.report.Report;
 import dev.keelson.etcdctl.v3.report.Reporter;
 import dev.keelson.etcdctl.v3.report.Table;
@@ -50,14 +50,16 @@ record HealthReport(List<Entry> entries, Terminal terminal) implements Report {
 
   @Override
   public void json(GoJson json) {
-    json.list(entries, entry -> json.object(() -> {
-      json.name("endpoint").string(entry.endpoint());
-      json.name("health").raw(Boolean.toString(entry.healthy()));
-      json.name("took").string(entry.took());
+    json.openArray();
+    for (var entry : entries) {
+      json.openObject().name("endpoint").text(entry.endpoint()).name("health").bool(entry.healthy());
+      json.name("took").text(entry.took());
       if (!entry.error().isEmpty()) {
-        json.name("error").string(entry.error());
+        json.name("error").text(entry.error());
       }
-    }));
+      json.closeObject();
+    }
+    json.closeArray();
   }
 
   @Override

@@ -2,9 +2,10 @@ package dev.keelson.etcdctl.v3.cluster;
 
 import com.google.protobuf.Message;
 import dev.keelson.api.proto.etcd.StatusResponse;
+import dev.keelson.base.GoJson;
 import dev.keelson.etcdctl.v3.report.ByteSize;
 import dev.keelson.etcdctl.v3.report.Fields;
-import dev.keelson.etcdctl.v3.report.GoJson;
+import dev.keelson.etcdctl.v3.report.MessageJson;
 import dev.keelson.etcdctl.v3.report.Report;
 import dev.keelson.etcdctl.v3.report.Reporter;
 import dev.keelson.etcdctl.v3.report.Table;
@@ -88,12 +89,15 @@ record StatusReport(List<Entry> entries) implements Report {
 
   @Override
   public void json(GoJson json) {
-    json.list(entries, entry -> json.object(() -> {
-      json.name("Endpoint").string(entry.endpoint()).name("Status");
+    json.openArray();
+    for (var entry : entries) {
+      json.openObject().name("Endpoint").text(entry.endpoint()).name("Status");
       // Scripts compare this with the output of 3.4, which does not have the newer fields.
-      json.message(entry.status().getDowngradeInfo().getEnabled() ? entry.status()
+      MessageJson.write(json, entry.status().getDowngradeInfo().getEnabled() ? entry.status()
           : entry.status().toBuilder().clearStorageVersion().clearDbSizeQuota().clearDowngradeInfo().build());
-    }));
+      json.closeObject();
+    }
+    json.closeArray();
   }
 
   @Override

@@ -2,8 +2,8 @@ package dev.keelson.etcdctl.v3.lease;
 
 import com.google.protobuf.Message;
 import dev.keelson.api.proto.etcd.LeaseKeepAliveResponse;
+import dev.keelson.base.GoJson;
 import dev.keelson.etcdctl.v3.report.Fields;
-import dev.keelson.etcdctl.v3.report.GoJson;
 import dev.keelson.etcdctl.v3.report.Report;
 import dev.keelson.etcdctl.v3.report.Text;
 
@@ -21,10 +21,8 @@ record KeepAliveReport(LeaseKeepAliveResponse answer) implements Report {
 
   @Override
   public void json(GoJson json) {
-    json.object(() -> {
-      LeaseText.header(json, answer.getHeader());
-      json.name("ID").raw(Long.toString(answer.getID())).name("TTL").raw(Long.toString(answer.getTTL()));
-    });
+    LeaseText.open(json, answer.getHeader()).name("ID").number(answer.getID()).name("TTL").number(answer.getTTL())
+        .closeObject();
   }
 
   @Override

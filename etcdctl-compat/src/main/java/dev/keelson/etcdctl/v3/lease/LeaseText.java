@@ -2,7 +2,8 @@ package dev.keelson.etcdctl.v3.lease;
 
 import com.google.protobuf.Message;
 import dev.keelson.api.proto.etcd.ResponseHeader;
-import dev.keelson.etcdctl.v3.report.GoJson;
+import dev.keelson.base.GoJson;
+import dev.keelson.etcdctl.v3.report.MessageJson;
 
 /** Formats that the reports of leases share. */
 public final class LeaseText {
@@ -18,8 +19,8 @@ public final class LeaseText {
   }
 
   /** The header's fields stand directly in the answer, because the client's structs embed it. */
-  static void header(GoJson json, ResponseHeader header) {
-    json.fieldsOf(header);
+  static GoJson open(GoJson json, ResponseHeader header) {
+    return MessageJson.fields(json.openObject(), header);
   }
 
   /** In the protobuf format such a struct is only its header. */

@@ -2,8 +2,8 @@ package dev.keelson.etcdctl.v3.lease;
 
 import com.google.protobuf.Message;
 import dev.keelson.api.proto.etcd.LeaseLeasesResponse;
+import dev.keelson.base.GoJson;
 import dev.keelson.etcdctl.v3.report.Fields;
-import dev.keelson.etcdctl.v3.report.GoJson;
 import dev.keelson.etcdctl.v3.report.Report;
 import dev.keelson.etcdctl.v3.report.Text;
 
@@ -23,11 +23,9 @@ record LeasesReport(LeaseLeasesResponse answer) implements Report {
 
   @Override
   public void json(GoJson json) {
-    json.object(() -> {
-      LeaseText.header(json, answer.getHeader());
-      json.name("leases").array(answer.getLeasesCount(), i -> json.object(() ->
-          json.name("id").raw(Long.toString(answer.getLeases(i).getID()))));
-    });
+    LeaseText.open(json, answer.getHeader()).name("leases").openArray();
+    answer.getLeasesList().forEach(lease -> json.openObject().name("id").number(lease.getID()).closeObject());
+    json.closeArray().closeObject();
   }
 
   @Override

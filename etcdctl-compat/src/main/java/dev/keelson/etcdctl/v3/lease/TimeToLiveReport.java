@@ -2,8 +2,9 @@ package dev.keelson.etcdctl.v3.lease;
 
 import com.google.protobuf.Message;
 import dev.keelson.api.proto.etcd.LeaseTimeToLiveResponse;
+import dev.keelson.base.GoJson;
 import dev.keelson.etcdctl.v3.report.Fields;
-import dev.keelson.etcdctl.v3.report.GoJson;
+import dev.keelson.etcdctl.v3.report.MessageJson;
 import dev.keelson.etcdctl.v3.report.Report;
 import dev.keelson.etcdctl.v3.report.Text;
 import dev.keelson.etcdctl.v3.session.Words;
@@ -34,16 +35,16 @@ record TimeToLiveReport(LeaseTimeToLiveResponse answer, boolean withKeys) implem
 
   @Override
   public void json(GoJson json) {
-    json.object(() -> {
-      LeaseText.header(json, answer.getHeader());
-      json.name("id").raw(Long.toString(answer.getID())).name("ttl").raw(Long.toString(answer.getTTL()));
-      json.name("granted-ttl").raw(Long.toString(answer.getGrantedTTL())).name("keys");
-      if (answer.getKeysCount() == 0) {
-        json.raw("null");
-      } else {
-        json.array(answer.getKeysCount(), i -> json.bytes(answer.getKeys(i)));
-      }
-    });
+    LeaseText.open(json, answer.getHeader()).name("id").number(answer.getID()).name("ttl").number(answer.getTTL())
+        .name("granted-ttl").number(answer.getGrantedTTL()).name("keys");
+    if (answer.getKeysCount() == 0) {
+      json.literal("null");
+    } else {
+      json.openArray();
+      answer.getKeysList().forEach(key -> MessageJson.bytes(json, key));
+      json.closeArray();
+    }
+    json.closeObject();
   }
 
   @Override

@@ -1,6 +1,7 @@
 package dev.keelson.etcdctl.v3.report;
 
 import com.google.protobuf.Message;
+import dev.keelson.base.GoJson;
 
 /** A response that can be printed in each format. */
 public interface Report {
@@ -12,7 +13,7 @@ public interface Report {
   Message message();
 
   default void json(GoJson json) {
-    json.message(message());
+    MessageJson.write(json, message());
   }
 
   /** Where there is no table, the format is refused. */

@@ -1,5 +1,6 @@
 package dev.keelson.etcdctl.v3.report;
 
+import dev.keelson.base.GoJson;
 import dev.keelson.etcdctl.terminal.ExitCode;
 import dev.keelson.etcdctl.terminal.Failure;
 import dev.keelson.etcdctl.terminal.Output;
@@ -55,7 +56,7 @@ public final class Reporter {
       case JSON -> {
         var json = new GoJson();
         report.json(json);
-        out.println(json.toString());
+        out.write(json.line());
       }
       case PROTOBUF -> out.write(report.message().toByteArray());
       case TABLE -> report.table().print(out);

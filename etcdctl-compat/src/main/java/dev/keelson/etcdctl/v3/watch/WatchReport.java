@@ -1,8 +1,9 @@
 package dev.keelson.etcdctl.v3.watch;
 
 import dev.keelson.api.proto.etcd.WatchResponse;
+import dev.keelson.base.GoJson;
 import dev.keelson.etcdctl.v3.report.Fields;
-import dev.keelson.etcdctl.v3.report.GoJson;
+import dev.keelson.etcdctl.v3.report.MessageJson;
 import dev.keelson.etcdctl.v3.report.Report;
 import dev.keelson.etcdctl.v3.report.Text;
 
@@ -34,17 +35,16 @@ record WatchReport(WatchResponse message) implements Report {
   /** The client's own struct, not the server's message. */
   @Override
   public void json(GoJson json) {
-    json.object(() -> {
-      json.name("Header").message(message.getHeader());
-      json.name("Events");
-      if (message.getEventsCount() == 0) {
-        json.raw("null");
-      } else {
-        json.list(message.getEventsList(), json::message);
-      }
-      json.name("CompactRevision").raw(Long.toString(message.getCompactRevision()))
-          .name("Canceled").raw(Boolean.toString(message.getCanceled()))
-          .name("Created").raw(Boolean.toString(message.getCreated()));
-    });
+    MessageJson.write(json.openObject().name("Header"), message.getHeader());
+    json.name("Events");
+    if (message.getEventsCount() == 0) {
+      json.literal("null");
+    } else {
+      json.openArray();
+      message.getEventsList().forEach(event -> MessageJson.write(json, event));
+      json.closeArray();
+    }
+    json.name("CompactRevision").number(message.getCompactRevision()).name("Canceled").bool(message.getCanceled())
+        .name("Created").bool(message.getCreated()).closeObject();
   }
 }

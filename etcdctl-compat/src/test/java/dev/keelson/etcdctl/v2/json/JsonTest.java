@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.keelson.base.GoJson;
 import java.util.List;
 import java.util.Map;
 import net.jqwik.api.ForAll;
@@ -51,18 +52,18 @@ final class JsonTest {
   @Test
   void characters_that_mean_something_in_html_are_escaped() {
     assertEquals("\"\\u003ca\\u003e \\u0026 \\u2028 \\u0001 \\\" \\\\ \\n\u20ac\"",
-        new JsonWriter().string("<a> & \u2028 \u0001 \" \\ \n\u20ac").toString());
+        new GoJson().text("<a> & \u2028 \u0001 \" \\ \n\u20ac").toString());
   }
 
   @Test
   void commas_stand_between_fields_and_items() {
-    assertEquals("{\"a\":1,\"b\":[\"x\",\"y\"],\"c\":{\"d\":null}}", new JsonWriter().open('{')
-        .name("a").raw("1").name("b").strings(List.of("x", "y"))
-        .name("c").open('{').name("d").raw("null").close('}').close('}').toString());
+    assertEquals("{\"a\":1,\"b\":[\"x\",\"y\"],\"c\":{\"d\":null}}", new GoJson().openObject()
+        .name("a").literal("1").name("b").texts(List.of("x", "y"))
+        .name("c").openObject().name("d").literal("null").closeObject().closeObject().toString());
   }
 
   @Property
   void any_string_survives_being_written_and_read(@ForAll String text) throws JsonException {
-    assertEquals(text, JsonReader.read(new JsonWriter().string(text).toString()).text());
+    assertEquals(text, JsonReader.read(new GoJson().text(text).toString()).text());
   }
 }

@@ -10,6 +10,7 @@ import dev.keelson.api.proto.etcd.ResponseOp;
 import dev.keelson.api.proto.etcd.TxnResponse;
 import dev.keelson.api.proto.mvcc.Event;
 import dev.keelson.api.proto.mvcc.KeyValue;
+import dev.keelson.base.GoJson;
 import dev.keelson.etcdctl.terminal.Output;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
@@ -22,7 +23,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class FormatsTest {
   private static String json(Message message) {
     var json = new GoJson();
-    json.message(message);
+    MessageJson.write(json, message);
     return json.toString();
   }
 
@@ -45,7 +46,7 @@ final class FormatsTest {
 
   @Test
   void strings_escape_what_could_end_a_script() {
-    assertEquals("\"\\u003ca\\u003e\\u0026\\u2028\\n\\\"\"", new GoJson().string("<a>&\u2028\n\"").toString());
+    assertEquals("\"\\u003ca\\u003e\\u0026\\u2028\\n\\\"\"", new GoJson().text("<a>&\u2028\n\"").toString());
   }
 
   @Test
