@@ -1,5 +1,6 @@
 package dev.keelson.etcdctl.http2;
 
+import dev.keelson.base.worker.Threads;
 import dev.keelson.etcdctl.time.Deadline;
 import java.io.Closeable;
 import java.io.IOException;
@@ -36,7 +37,7 @@ public final class Connection implements Closeable {
     var reader = connection.reader(socket.getInputStream());
     reader.sendPreface();
     socket.setSoTimeout(0); // before the reader starts, because a read keeps the timeout with which it began
-    Thread.ofPlatform().daemon().name("http2 reader").start(() -> reader.run(connection));
+    Threads.startPlatform("http2 reader", () -> reader.run(connection));
     return connection;
   }
 

@@ -1,6 +1,7 @@
 package dev.keelson.etcdctl.process;
 
 import dev.keelson.base.GoQuote;
+import dev.keelson.base.worker.Threads;
 import dev.keelson.etcdctl.terminal.Failure;
 import dev.keelson.etcdctl.terminal.Terminal;
 import java.io.File;
@@ -48,7 +49,7 @@ public final class Program {
   /** Does not wait for its exit. */
   public void start() {
     int pid = spawn();
-    Thread.ofPlatform().daemon().name("reaper").start(() -> Posix.await(pid));
+    Threads.startPlatform("reaper", () -> Posix.await(pid));
   }
 
   private int spawn() {

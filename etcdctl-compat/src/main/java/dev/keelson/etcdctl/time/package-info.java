@@ -1,5 +1,5 @@
 /**
- * Deadlines. Enter at {@link dev.keelson.etcdctl.time.Deadline}. Nothing here has a state.
+ * Deadlines and periodic work. Enter at {@link dev.keelson.etcdctl.time.Deadline}. Nothing here has a state.
  *
  * <p>Must not know: what waits.
  */

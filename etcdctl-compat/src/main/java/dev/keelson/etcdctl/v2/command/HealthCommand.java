@@ -1,6 +1,7 @@
 package dev.keelson.etcdctl.v2.command;
 
 import dev.keelson.etcdctl.terminal.Failure;
+import dev.keelson.etcdctl.time.Periodic;
 import dev.keelson.etcdctl.v2.client.ClientException;
 import dev.keelson.etcdctl.v2.client.MembersClient.Member;
 import dev.keelson.etcdctl.v2.flag.Flag;
@@ -29,19 +30,24 @@ final class HealthCommand {
       return;
     }
     try (var _ = QuietInterrupt.during(session.terminal())) {
-      while (true) {
-        try {
-          check(session);
-        } catch (Failure unwell) {
-          if (!unwell.text().isEmpty()) {
-            session.terminal().complain(unwell.text());
-          }
-        }
-        session.print("\nnext check after 10 second...\n");
-        session.terminal().flush();
-        session.terminal().time().pause(BETWEEN_ROUNDS);
+      checkAndContinue(session);
+      Periodic.run(BETWEEN_ROUNDS, session.terminal().time(), () -> {
+        checkAndContinue(session);
+        return true;
+      });
+    }
+  }
+
+  private static void checkAndContinue(Session session) throws IOException, InterruptedException {
+    try {
+      check(session);
+    } catch (Failure unwell) {
+      if (!unwell.text().isEmpty()) {
+        session.terminal().complain(unwell.text());
       }
     }
+    session.print("\nnext check after 10 second...\n");
+    session.terminal().flush();
   }
 
   private static void check(Session session) throws IOException, InterruptedException {

@@ -1,5 +1,6 @@
 package dev.keelson.etcdctl.v2.command;
 
+import dev.keelson.base.worker.Threads;
 import dev.keelson.etcdctl.terminal.Terminal;
 
 /** Makes Ctrl-C a normal end of a command instead of a failure, until it is closed. */
@@ -7,7 +8,7 @@ final class QuietInterrupt implements AutoCloseable {
   private final Thread end;
 
   private QuietInterrupt(Terminal terminal) {
-    end = new Thread(() -> {
+    end = Threads.platformFactory("interrupt").newThread(() -> {
       terminal.flush();
       Runtime.getRuntime().halt(ExitCode.SUCCESS);
     });

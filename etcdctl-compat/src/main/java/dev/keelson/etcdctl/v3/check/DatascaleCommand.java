@@ -2,6 +2,7 @@ package dev.keelson.etcdctl.v3.check;
 
 import com.google.protobuf.ByteString;
 import dev.keelson.api.proto.etcd.PutRequest;
+import dev.keelson.base.worker.Threads;
 import dev.keelson.etcdctl.grpc.RpcException;
 import dev.keelson.etcdctl.terminal.ExitCode;
 import dev.keelson.etcdctl.terminal.Failure;
@@ -70,7 +71,7 @@ final class DatascaleCommand {
     var done = new AtomicInteger();
     var writers = new ArrayList<Thread>();
     for (int i = 0; i < load.clients(); i++) {
-      writers.add(Thread.ofVirtual().start(() -> {
+      writers.add(Threads.start("writer", () -> {
         for (int number = begun.getAndIncrement(); number < load.keys(); number = begun.getAndIncrement()) {
           put(session, client, prefix, number, errors);
           done.incrementAndGet();

@@ -3,6 +3,8 @@ package dev.keelson.etcdctl.v3.check;
 import com.google.protobuf.ByteString;
 import dev.keelson.api.proto.etcd.PutRequest;
 import dev.keelson.base.time.Time;
+import dev.keelson.base.worker.Threads;
+import dev.keelson.base.worker.Wait;
 import dev.keelson.etcdctl.grpc.RpcException;
 import dev.keelson.etcdctl.terminal.Terminal;
 import dev.keelson.etcdctl.time.Deadline;
@@ -16,7 +18,7 @@ import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.TimeUnit;
 
-/** Writes at a constant rate from many threads. */
+/** Writes at a constant rate from many threads, which share only the two queues with the command's thread. */
 final class PerfRun {
   private static final Duration LENGTH = Duration.ofSeconds(60);
   private static final Duration PATIENCE = Duration.ofSeconds(10);
@@ -33,6 +35,8 @@ final class PerfRun {
   /** Tickets, one a write: as many as may be late, which is one second's worth. */
   private final BlockingQueue<Long> tickets;
   private final BlockingQueue<Double> taken;
+  private int portions;
+  private long issued;
 
   PerfRun(Client client, PerfLoad load, ByteString prefix, Terminal terminal) {
     this.client = client;
@@ -49,7 +53,7 @@ final class PerfRun {
     var beginNanos = time.monotonicNanos();
     var writers = new ArrayList<Thread>();
     for (var i = 0; i < load.clients(); i++) {
-      writers.add(Thread.ofVirtual().start(() -> write(end)));
+      writers.add(Threads.start("writer", () -> write(end)));
     }
     hand(end);
     for (var writer : writers) {
@@ -58,21 +62,23 @@ final class PerfRun {
     return result((time.monotonicNanos() - beginNanos) / 1e9);
   }
 
-  /** In small portions, so that the pace is even. */
+  /** Issues the tickets in small portions, so that the pace is even. */
   private void hand(Deadline end) throws InterruptedException {
-    var number = 0L;
-    var portion = Duration.ofMillis(20);
     var perPortion = load.writesPerSecond() / 50.0;
-    for (var round = 1; !end.hasPassed(); round++) {
-      while (number < perPortion * round && !end.hasPassed()) {
-        tickets.offer(number++, end.nanosLeft(), TimeUnit.NANOSECONDS);
+    var _ = Wait.atMost(end.left()).every(Duration.ofMillis(20)).on(time).until(() -> {
+      if (end.hasPassed()) {
+        return true;
       }
-      if (round % 50 == 0) {
+      portions++;
+      while (issued < perPortion * portions && !end.hasPassed()) {
+        tickets.offer(issued++, end.nanosLeft(), TimeUnit.NANOSECONDS);
+      }
+      if (portions % 50 == 0) {
         terminal.err().print(".");
         terminal.err().flush();
       }
-      time.pause(portion.compareTo(end.left()) < 0 ? portion : end.left());
-    }
+      return false;
+    });
     terminal.err().println("");
     terminal.err().flush();
   }

@@ -1,6 +1,7 @@
 package dev.keelson.etcdctl.v3.check;
 
 import dev.keelson.base.GoDuration;
+import dev.keelson.base.worker.Wait;
 import dev.keelson.etcdctl.terminal.Terminal;
 import java.time.Duration;
 import java.util.Locale;
@@ -22,11 +23,14 @@ final class Progress {
   void follow(AtomicInteger done) throws InterruptedException {
     var time = terminal.time();
     long beginNanos = time.monotonicNanos();
-    for (int now = done.get(); now < total; now = done.get()) {
-      long seconds = (time.monotonicNanos() - beginNanos) / Math.max(1, now) * (total - now) / 1_000_000_000;
-      show(now, now == 0 || seconds == 0 ? "" : "%02dm%02ds".formatted(seconds / 60, seconds % 60));
-      time.pause(BETWEEN);
-    }
+    var _ = Wait.forever().every(BETWEEN).on(time).until(() -> {
+      int now = done.get();
+      if (now < total) {
+        long seconds = (time.monotonicNanos() - beginNanos) / Math.max(1, now) * (total - now) / 1_000_000_000;
+        show(now, now == 0 || seconds == 0 ? "" : "%02dm%02ds".formatted(seconds / 60, seconds % 60));
+      }
+      return now >= total;
+    });
     show(total, GoDuration.format(Duration.ofSeconds((time.monotonicNanos() - beginNanos) / 1_000_000_000)));
     terminal.out().println("");
   }

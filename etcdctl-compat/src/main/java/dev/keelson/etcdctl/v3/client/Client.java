@@ -3,6 +3,8 @@ package dev.keelson.etcdctl.v3.client;
 import com.google.protobuf.MessageLite;
 import dev.keelson.api.proto.etcd.AuthenticateRequest;
 import dev.keelson.base.time.Time;
+import dev.keelson.base.worker.Threads;
+import dev.keelson.base.worker.Wait;
 import dev.keelson.etcdctl.grpc.Call;
 import dev.keelson.etcdctl.grpc.Metadata;
 import dev.keelson.etcdctl.grpc.Rpc;
@@ -13,9 +15,11 @@ import dev.keelson.etcdctl.terminal.Handover;
 import dev.keelson.etcdctl.time.Deadline;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
 
-/** Calls etcd on any available endpoint. */
+/** Calls etcd on any available endpoint. Any thread may call it once {@link #resume} has returned. */
 public final class Client implements AutoCloseable {
   /** As etcd's client. */
   private static final int ATTEMPTS_MAX = 100;
@@ -102,26 +106,24 @@ public final class Client implements AutoCloseable {
 
   private <Q extends MessageLite, A extends MessageLite> A call(
       Rpc<Q, A> rpc, Q request, Deadline deadline, boolean repeatable) throws RpcException, InterruptedException {
-    for (var attempt = 0; ; attempt++) {
-      try {
-        return attempt(rpc, request, deadline);
-      } catch (RpcException failed) {
-        log.failed(settings.endpoints(), direct, attempt, failed.status());
-        var again = failed.isUnprocessed() || (repeatable && failed.code() == StatusCode.UNAVAILABLE);
-        if (!again || attempt + 1 == ATTEMPTS_MAX || deadline.left().compareTo(BACKOFF) <= 0) {
-          throw failed;
+    // As in etcd's client, a pause follows each round of as many attempts as a quorum has members.
+    int quorum = settings.endpoints().size() / 2 + 1;
+    var attempts = IntStream.range(0, ATTEMPTS_MAX).iterator();
+    return Wait.forever().every(BACKOFF).on(time).<A, RpcException>untilPresent(() -> {
+      for (int i = 0; i < quorum; i++) {
+        int attempt = attempts.nextInt();
+        try {
+          return Optional.of(attempt(rpc, request, deadline));
+        } catch (RpcException failed) {
+          log.failed(settings.endpoints(), direct, attempt, failed.status());
+          var again = failed.isUnprocessed() || (repeatable && failed.code() == StatusCode.UNAVAILABLE);
+          if (!again || !attempts.hasNext() || deadline.left().compareTo(BACKOFF) <= 0) {
+            throw failed;
+          }
         }
-        backOff(attempt);
       }
-    }
-  }
-
-  /** Once around all endpoints without a rest, then a short one, as etcd's client does it with its quorum. */
-  private void backOff(int attempt) throws InterruptedException {
-    var quorum = settings.endpoints().size() / 2 + 1;
-    if ((attempt + 1) % quorum == 0) {
-      time.pause(BACKOFF);
-    }
+      return Optional.empty();
+    }).orElseThrow();
   }
 
   private <Q extends MessageLite, A extends MessageLite> A attempt(Rpc<Q, A> rpc, Q request, Deadline deadline)
@@ -149,7 +151,7 @@ public final class Client implements AutoCloseable {
       logIn(deadline);
     }
     var reached = endpoints.reach(deadline);
-    Thread.ofVirtual().start(new KeepAlive(reached.connection(), settings, time));
+    Threads.start("keep-alive", new KeepAlive(reached.connection(), settings, time));
     var metadata = metadata(reached.endpoint());
     return Call.start(
         rpc.within(settings.limits()), requireLeader ? metadata.with("hasleader", "true") : metadata,

@@ -1,6 +1,7 @@
 package dev.keelson.etcdctl.v3.client;
 
 import dev.keelson.api.proto.etcd.ResponseHeader;
+import dev.keelson.base.worker.Threads;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -13,7 +14,7 @@ public final class HeadStart {
   private HeadStart() {}
 
   public static void begin() {
-    Thread.ofPlatform().daemon().name("head start").start(HeadStart::wake);
+    Threads.startPlatform("head start", HeadStart::wake);
   }
 
   private static void wake() {

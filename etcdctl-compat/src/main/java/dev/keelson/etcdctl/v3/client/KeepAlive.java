@@ -3,6 +3,7 @@ package dev.keelson.etcdctl.v3.client;
 import dev.keelson.base.time.Time;
 import dev.keelson.etcdctl.http2.Connection;
 import dev.keelson.etcdctl.time.Deadline;
+import dev.keelson.etcdctl.time.Periodic;
 import java.time.Duration;
 
 /** Regularly pings a server, and closes the connection if it does not respond. Runs on a thread of its own. */
@@ -28,12 +29,12 @@ final class KeepAlive implements Runnable {
       return; // an earlier stream's does it
     }
     try {
-      while (!connection.hasEnded()) {
-        time.pause(pause);
+      Periodic.run(pause, time, () -> {
         if (!connection.isIdle() && !connection.ping(Deadline.after(timeout, time))) {
           connection.abandon("keepalive ping failed to receive ACK within timeout");
         }
-      }
+        return !connection.hasEnded();
+      });
     } catch (InterruptedException ended) {
       Thread.currentThread().interrupt();
     }

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The outcomes of the calls that {@code etcdctl-quick} made before Java was started. They are the first calls of the
- * command, and each outcome is used once. A change must not be sent twice.
+ * command, and each outcome is used once. A change must not be sent twice. Any thread may ask for one.
  */
 final class SentBefore {
   static final SentBefore NOTHING = new SentBefore(new Handover(List.of()));

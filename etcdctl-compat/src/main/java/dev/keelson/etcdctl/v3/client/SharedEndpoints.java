@@ -1,6 +1,7 @@
 package dev.keelson.etcdctl.v3.client;
 
 import dev.keelson.base.time.Time;
+import dev.keelson.base.worker.Wait;
 import dev.keelson.etcdctl.grpc.RpcException;
 import dev.keelson.etcdctl.grpc.StatusCode;
 import dev.keelson.etcdctl.http2.Connection;
@@ -10,6 +11,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
@@ -63,20 +65,18 @@ final class SharedEndpoints implements AutoCloseable {
   }
 
   private Reached connect(Deadline deadline) throws RpcException, InterruptedException {
-    while (!endpoints.isEmpty()) {
-      for (var tried = 0; tried < endpoints.size(); tried++) {
-        var reached = dial(endpoints.get(next++ % endpoints.size()), deadline);
-        if (reached != null) {
-          return reached;
-        }
+    return Wait.atMost(deadline.left()).every(PAUSE).on(time).untilPresent(() -> dialEach(deadline))
+        .orElseThrow(() -> new RpcException(StatusCode.DEADLINE_EXCEEDED, complaint()));
+  }
+
+  private Optional<Reached> dialEach(Deadline deadline) {
+    for (var tried = 0; tried < endpoints.size() && !deadline.hasPassed(); tried++) {
+      var reached = dial(endpoints.get(next++ % endpoints.size()), deadline);
+      if (reached != null) {
+        return Optional.of(reached);
       }
-      if (deadline.left().compareTo(PAUSE) < 0) {
-        break;
-      }
-      time.pause(PAUSE);
     }
-    time.pause(deadline.left());
-    throw new RpcException(StatusCode.DEADLINE_EXCEEDED, complaint());
+    return Optional.empty();
   }
 
   /** A client that has only one address says what is wrong with it; one that may choose says that it has no choice. */

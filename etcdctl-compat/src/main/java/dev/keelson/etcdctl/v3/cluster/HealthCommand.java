@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import dev.keelson.api.proto.etcd.AlarmRequest;
 import dev.keelson.api.proto.etcd.RangeRequest;
 import dev.keelson.base.GoDuration;
+import dev.keelson.base.worker.Threads;
 import dev.keelson.etcdctl.grpc.RpcException;
 import dev.keelson.etcdctl.terminal.Failure;
 import dev.keelson.etcdctl.time.Deadline;
@@ -30,7 +31,7 @@ final class HealthCommand {
     var endpoints = Endpoints.of(session);
     var results = new ArrayBlockingQueue<HealthReport.Entry>(Math.max(1, endpoints.size()));
     for (var endpoint : endpoints) {
-      Thread.ofVirtual().start(() -> results.add(probe(session, endpoint)));
+      Threads.start("health", () -> results.add(probe(session, endpoint)));
     }
     var entries = new ArrayList<HealthReport.Entry>();
     for (var i = 0; i < endpoints.size(); i++) {

@@ -1,10 +1,12 @@
 package dev.keelson.etcdctl.v3.mirror;
 
 import com.google.protobuf.ByteString;
+import dev.keelson.base.worker.Threads;
 import dev.keelson.etcdctl.command.Command;
 import dev.keelson.etcdctl.command.Flag;
 import dev.keelson.etcdctl.grpc.RpcException;
 import dev.keelson.etcdctl.terminal.Failure;
+import dev.keelson.etcdctl.time.Periodic;
 import dev.keelson.etcdctl.tls.TlsFiles;
 import dev.keelson.etcdctl.v3.client.ErrorText;
 import dev.keelson.etcdctl.v3.client.Security;
@@ -59,7 +61,7 @@ public final class MirrorCommand {
     var login = session.login("dest-user", "dest-password");
     try (var destination = session.client().to(session.words().getFirst(), security, login)) {
       destination.logIn(session.deadline());
-      Thread.ofVirtual().start(() -> count(session, copied));
+      Threads.start("count", () -> count(session, copied));
       new Mirror(
           session.client(), destination, new Prefixes(bytes(prefix), bytes(destinationPrefix)),
           (int) arguments.number("max-txn-ops"), session.terminal().time(), copied)
@@ -75,11 +77,11 @@ public final class MirrorCommand {
 
   private static void count(Session session, AtomicLong copied) {
     try {
-      while (true) {
-        session.terminal().time().pause(COUNT_PERIOD);
+      Periodic.run(COUNT_PERIOD, session.terminal().time(), () -> {
         session.terminal().out().println(Long.toString(copied.get()));
         session.terminal().out().flush();
-      }
+        return true;
+      });
     } catch (InterruptedException ended) {
       Thread.currentThread().interrupt();
     }

@@ -2,6 +2,7 @@ package dev.keelson.etcdctl.v3.recipe;
 
 import dev.keelson.api.proto.etcd.LeaseGrantRequest;
 import dev.keelson.base.time.Time;
+import dev.keelson.base.worker.Threads;
 import dev.keelson.etcdctl.grpc.RpcException;
 import dev.keelson.etcdctl.time.Deadline;
 import dev.keelson.etcdctl.v3.client.Client;
@@ -26,7 +27,7 @@ final class HeldLease {
     var lease = new HeldLease(granted.getID());
     var expiry = Deadline.after(Duration.ofSeconds(granted.getTTL()), time);
     var keeper = new LeaseKeeper(client, lease.id, expiry, time);
-    Thread.ofVirtual().start(() -> lease.keep(keeper));
+    Threads.start("lease keeper", () -> lease.keep(keeper));
     return lease;
   }
 

@@ -1,5 +1,6 @@
 package dev.keelson.etcdctl.v3.recipe;
 
+import dev.keelson.base.worker.Threads;
 import dev.keelson.etcdctl.terminal.Handover;
 import dev.keelson.etcdctl.terminal.Terminal;
 import java.io.FileDescriptor;
@@ -30,12 +31,12 @@ final class Signals implements AutoCloseable {
     if (Handover.of(terminal.environment()).holdsSignals()) {
       var held = new FileInputStream(FileDescriptor.in).getChannel();
       var signals = new Signals(held);
-      Thread.ofPlatform().daemon().name("signals").start(() -> signals.read(held));
+      Threads.startPlatform("signals", () -> signals.read(held));
       return signals;
     }
     var signals = new Signals(null);
     try {
-      Runtime.getRuntime().addShutdownHook(new Thread(signals::delayExit, "signals"));
+      Runtime.getRuntime().addShutdownHook(Threads.platformFactory("signals").newThread(signals::delayExit));
     } catch (IllegalStateException exitsAlready) {
       signals.deliver();
     }

@@ -1,5 +1,6 @@
 package dev.keelson.etcdctl.v3.watch;
 
+import dev.keelson.base.worker.Threads;
 import dev.keelson.etcdctl.command.Arguments;
 import dev.keelson.etcdctl.command.CommandLineReader;
 import dev.keelson.etcdctl.command.UsageException;
@@ -54,7 +55,7 @@ final class InteractiveWatch {
     var watching = new Watching(session.client(), target.request(), true, session.terminal().time());
     var printer = new WatchPrinter(session, screen, target.execute());
     watches.add(watching);
-    Thread.ofVirtual().start(() -> follow(printer, watching));
+    Threads.start("watch", () -> follow(printer, watching));
   }
 
   private static void follow(WatchPrinter printer, Watching watching) {

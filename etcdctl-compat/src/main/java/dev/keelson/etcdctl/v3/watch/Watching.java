@@ -5,6 +5,7 @@ import dev.keelson.api.proto.etcd.WatchProgressRequest;
 import dev.keelson.api.proto.etcd.WatchRequest;
 import dev.keelson.api.proto.etcd.WatchResponse;
 import dev.keelson.base.time.Time;
+import dev.keelson.base.worker.Wait;
 import dev.keelson.etcdctl.grpc.Call;
 import dev.keelson.etcdctl.grpc.RpcException;
 import dev.keelson.etcdctl.time.Deadline;
@@ -56,18 +57,16 @@ public final class Watching {
 
   /** Returns when the listener has had enough, or the server has cancelled the watch. */
   public void follow(Listener listener) throws RpcException, InterruptedException {
-    while (true) {
+    var _ = Wait.forever().every(REOPEN_PAUSE).on(time).until(() -> {
       try {
-        if (!followOneStream(listener)) {
-          return;
-        }
+        return !followOneStream(listener);
       } catch (RpcException broken) {
         if (!isPassing(broken)) {
           throw broken;
         }
+        return false;
       }
-      time.pause(REOPEN_PAUSE);
-    }
+    });
   }
 
   private boolean isPassing(RpcException broken) {
