@@ -146,9 +146,6 @@ final class Options {
   /** The chosen parts that run workloads on three members. */
   private static Map<String, Suite.Part> loads(
       Contest contest, Set<String> chosen, List<Batch> batches, List<Boolean> tlsModes) {
-    if (tlsModes.contains(true) && chosen.stream().anyMatch(name -> name.startsWith("v2-"))) {
-      throw new IllegalArgumentException("the v2 workloads need --tls=no");
-    }
     var cold = batches.stream().filter(batch -> COLD.contains(batch.load().name())).toList();
     var warm = batches.stream().filter(batch -> chosen.contains(batch.load().name())
         || (chosen.contains("warm") && WARM.contains(batch.load().name()))).toList();

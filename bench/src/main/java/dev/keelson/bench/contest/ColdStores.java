@@ -1,5 +1,6 @@
 package dev.keelson.bench.contest;
 
+import dev.keelson.bench.load.Dataset;
 import dev.keelson.bench.load.Workloads;
 import dev.keelson.bench.measure.Batch;
 import dev.keelson.bench.peer.Cluster;
@@ -40,7 +41,7 @@ public record ColdStores(Contest contest, List<Batch> batches, boolean tls) {
   }
 
   private void load(Contestant side, Cluster cluster, Comparison figures) throws IOException, InterruptedException {
-    Workloads.fill(side.name(), cluster.target());
+    Dataset.fill(side.name(), cluster.target());
     contest.awaitQuiet(List.of(cluster));
     for (var batch : batches) {
       figures.addLoad(side.name(), batch.load().title(), batch.send(cluster.target(), contest.plan().scale()));

@@ -1,6 +1,6 @@
 package dev.keelson.bench.contest;
 
-import dev.keelson.bench.load.Workloads;
+import dev.keelson.bench.load.Dataset;
 import dev.keelson.bench.peer.Contestant;
 import dev.keelson.bench.peer.Memory;
 import dev.keelson.bench.report.Comparison;
@@ -31,18 +31,18 @@ public record SingleMember(Contest contest, int keys) {
     try (var cluster = contest.start(side, 1, false)) {
       contest.awaitQuiet(List.of(cluster));
       long began = contest.time().monotonicNanos();
-      Workloads.fill(name, cluster.target(), 0, keys);
+      Dataset.fill(name, cluster.target(), 0, keys);
       figures.add(name, title + "write, s", contest.time().secondsSince(began));
       contest.awaitQuiet(List.of(cluster));
       Memory.of(cluster.pids()).addTo(figures, name, "%,d keys".formatted(keys));
       figures.add(name, title + "disk, MB", cluster.diskBytes() / 1e6);
       figures.add(name, title + "`kill -9` to ready, ms", cluster.killAndRestart().toNanos() / 1e6);
-      Workloads.count(name, cluster.target(), keys);
+      Dataset.count(name, cluster.target(), keys);
       figures.addDetail(name, title + "PSS after a restart and a count, MB", cluster.usage().pssBytesMax() / 1e6);
       contest.awaitQuiet(List.of(cluster));
       began = contest.time().monotonicNanos();
-      Workloads.page(name, cluster.target(), keys);
-      figures.add(name, title + "read in pages of %,d, s".formatted(Workloads.PAGE_KEYS),
+      Dataset.page(name, cluster.target(), keys);
+      figures.add(name, title + "read in pages of %,d, s".formatted(Dataset.PAGE_KEYS),
           contest.time().secondsSince(began));
     }
   }

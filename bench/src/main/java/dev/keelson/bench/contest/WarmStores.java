@@ -1,6 +1,6 @@
 package dev.keelson.bench.contest;
 
-import dev.keelson.bench.load.Workloads;
+import dev.keelson.bench.load.Dataset;
 import dev.keelson.bench.measure.Batch;
 import dev.keelson.bench.measure.Outcome;
 import dev.keelson.bench.measure.Target;
@@ -69,7 +69,7 @@ public final class WarmStores implements AutoCloseable {
   /** Returns the number of passes, which is the same for both sides. */
   private int warmUp(List<Batch> batches) throws IOException, InterruptedException {
     for (var side : contest.sides()) {
-      Workloads.fill(side.name(), of(side).target());
+      Dataset.fill(side.name(), of(side).target());
     }
     awaitQuiet();
     long began = contest.time().monotonicNanos();

@@ -2,6 +2,7 @@ package dev.keelson.bench.growth;
 
 import dev.keelson.base.time.Time;
 import dev.keelson.bench.kube.ApiLoads;
+import dev.keelson.bench.load.Dataset;
 import dev.keelson.bench.load.Workloads;
 import dev.keelson.bench.measure.Target;
 import dev.keelson.bench.measure.Window;
@@ -71,7 +72,7 @@ public final class GrowthBench {
         var began = time.monotonicNanos();
         while (written < keys) {
           int next = Math.min(keys, written + KEYS_BETWEEN_PROGRESS);
-          Workloads.fill(store.name(), cluster.target(), written, next);
+          Dataset.fill(store.name(), cluster.target(), written, next);
           written = next;
           progress.accept("%,d of %,d keys".formatted(written, keys));
         }
@@ -79,7 +80,7 @@ public final class GrowthBench {
         add("keys: write", keys, seconds, cluster.target());
         add("keys: kill -9 to ready", keys, cluster.killAndRestart().toNanos() / 1e9, cluster.target());
         began = time.monotonicNanos();
-        Workloads.count(store.name(), cluster.target(), keys);
+        Dataset.count(store.name(), cluster.target(), keys);
         add("keys: count", keys, time.secondsSince(began), cluster.target());
       }
     }
@@ -110,13 +111,13 @@ public final class GrowthBench {
   }
 
   private void large(Peer store) throws IOException, InterruptedException {
-    int values = (int) (sizes.megabytes() * 1_000_000L / Workloads.LARGE_BYTES);
+    int values = (int) (sizes.megabytes() * 1_000_000L / Dataset.LARGE_BYTES);
     try (var cluster = Cluster.start(store, 1, under, time, NO_QUOTA)) {
       long began = time.monotonicNanos();
-      Workloads.fillLarge(store.name(), cluster.target(), values, 0);
+      Dataset.fillLarge(store.name(), cluster.target(), values, 0);
       add("values of 64 KB: write", values, time.secondsSince(began), cluster.target());
       began = time.monotonicNanos();
-      Workloads.fillLarge(store.name(), cluster.target(), values / 10, values);
+      Dataset.fillLarge(store.name(), cluster.target(), values / 10, values);
       add("values of 64 KB: overwrite", values / 10, time.secondsSince(began), cluster.target());
       add("values of 64 KB: kill -9 to ready", values, cluster.killAndRestart().toNanos() / 1e9, cluster.target());
       etcdctl(cluster, "compact", values, "compaction", "--physical", Integer.toString(values + values / 10));

@@ -24,7 +24,7 @@ public record HttpLoad(
     int clients,
     Supplier<HttpConnections> connections,
     IntFunction<? extends HttpScript> scripts) implements CountedLoad {
-  /** As for calls: longer than any election. */
+  /** A response may have to wait for an election. */
   private static final Duration ANSWER_MAX = Duration.ofSeconds(15);
 
   @Override

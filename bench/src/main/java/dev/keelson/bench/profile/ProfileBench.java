@@ -4,7 +4,7 @@ import dev.keelson.base.time.Time;
 import dev.keelson.bench.contest.Settling;
 import dev.keelson.bench.kube.ApiLoads;
 import dev.keelson.bench.kube.FleetBench;
-import dev.keelson.bench.load.Workloads;
+import dev.keelson.bench.load.Dataset;
 import dev.keelson.bench.measure.Target;
 import dev.keelson.bench.measure.Window;
 import dev.keelson.bench.measure.Work;
@@ -43,7 +43,7 @@ public final class ProfileBench {
   /** Of a workload of the store. */
   public List<Table> of(Workload workload) throws IOException, InterruptedException {
     try (var cluster = Cluster.start(peer, MEMBERS, under, time)) {
-      Workloads.fill(peer.name(), cluster.target());
+      Dataset.fill(peer.name(), cluster.target());
       new Settling(List.of(workload), time, progress).run(peer.name(), cluster.target());
       return profile(cluster, cluster.target(), workload);
     }

@@ -21,7 +21,6 @@ import io.netty.util.ReferenceCountUtil;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLException;
 
@@ -33,19 +32,15 @@ public final class HttpConnections implements AutoCloseable {
   private static final Duration HANDSHAKE_MAX = Duration.ofSeconds(60);
 
   private final EventLoopGroup loops = new MultiThreadIoEventLoopGroup(EVENT_LOOPS, EpollIoHandler.newFactory());
-  private final Optional<SslContext> tls;
+  private final SslContext tls;
 
-  private HttpConnections(Optional<SslContext> tls) {
+  private HttpConnections(SslContext tls) {
     this.tls = tls;
-  }
-
-  public static HttpConnections plain() {
-    return new HttpConnections(Optional.empty());
   }
 
   /** To servers whose certificates these authorities have signed. */
   public static HttpConnections secure(Path authorities) throws SSLException {
-    return new HttpConnections(Optional.of(SslContextBuilder.forClient().trustManager(authorities.toFile()).build()));
+    return new HttpConnections(SslContextBuilder.forClient().trustManager(authorities.toFile()).build());
   }
 
   public void open(InetSocketAddress endpoint, HttpListener listener) {
@@ -56,12 +51,9 @@ public final class HttpConnections implements AutoCloseable {
         .handler(new ChannelInitializer<SocketChannel>() {
           @Override
           protected void initChannel(SocketChannel channel) {
-            tls.ifPresent(context -> {
-              var handler = context.newHandler(channel.alloc(), endpoint.getHostString(), endpoint.getPort());
-              handler.setHandshakeTimeoutMillis(HANDSHAKE_MAX.toMillis());
-              channel.pipeline().addLast(handler);
-            });
-            channel.pipeline().addLast(new HttpResponseDecoder(), new AnswerReader(listener));
+            var handshake = tls.newHandler(channel.alloc(), endpoint.getHostString(), endpoint.getPort());
+            handshake.setHandshakeTimeoutMillis(HANDSHAKE_MAX.toMillis());
+            channel.pipeline().addLast(handshake, new HttpResponseDecoder(), new AnswerReader(listener));
           }
         })
         .connect(endpoint)

@@ -6,9 +6,7 @@ import io.grpc.MethodDescriptor;
 
 /** The methods that the workloads call. */
 public final class Methods {
-  public static final MethodDescriptor<byte[], byte[]> RANGE = raw(KVGrpc.getRangeMethod());
   public static final MethodDescriptor<byte[], byte[]> PUT = raw(KVGrpc.getPutMethod());
-  public static final MethodDescriptor<byte[], byte[]> TXN = raw(KVGrpc.getTxnMethod());
   public static final MethodDescriptor<byte[], byte[]> WATCH = raw(WatchGrpc.getWatchMethod());
 
   private Methods() {}

@@ -3,7 +3,6 @@ package dev.keelson.bench.wire;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.google.protobuf.ByteString;
-import dev.keelson.api.proto.etcd.RangeResponse;
 import dev.keelson.api.proto.etcd.ResponseHeader;
 import dev.keelson.api.proto.etcd.WatchResponse;
 import dev.keelson.api.proto.mvcc.Event;
@@ -36,18 +35,6 @@ final class WatchReaderTest {
   void a_cancellation_is_reported() throws Exception {
     read(WatchResponse.newBuilder().setWatchId(1).setCanceled(true).setCancelReason("because").build());
     assertEquals(List.of("canceled 1"), received);
-  }
-
-  @Test
-  void rows_are_counted_without_building_them() throws Exception {
-    var answer = RangeResponse.newBuilder()
-        .setHeader(ResponseHeader.newBuilder().setRevision(9))
-        .addKvs(event(1, 2).getKv())
-        .addKvs(event(2, 3).getKv())
-        .setMore(true)
-        .setCount(11)
-        .build();
-    assertEquals(new Rows(2, 11), Rows.of(answer.toByteArray()));
   }
 
   private static Event event(int number, long revision) {
