@@ -133,8 +133,10 @@ public final class Client implements AutoCloseable {
       return received;
     }
     var reached = endpoints.reach(deadline);
+    // etcd 3.4 refuses even a login that carries an expired token.
+    var metadata = metadata(reached.endpoint(), request instanceof AuthenticateRequest ? List.of() : extra);
     return Call.unary(
-        rpc.within(settings.limits()), request, metadata(reached.endpoint()), reached.connection(), deadline,
+        rpc.within(settings.limits()), request, metadata, reached.connection(), deadline,
         () -> endpoints.avoid(reached));
   }
 
@@ -152,14 +154,14 @@ public final class Client implements AutoCloseable {
     }
     var reached = endpoints.reach(deadline);
     Threads.start("keep-alive", new KeepAlive(reached.connection(), settings, time));
-    var metadata = metadata(reached.endpoint());
+    var metadata = metadata(reached.endpoint(), extra);
     return Call.start(
         rpc.within(settings.limits()), requireLeader ? metadata.with("hasleader", "true") : metadata,
         reached.connection(), Deadline.never(time), () -> endpoints.avoid(reached));
   }
 
-  private Metadata metadata(Endpoint endpoint) {
-    return new Metadata(dialer.isSecure(endpoint) ? "https" : "http", endpoint.authority(), extra);
+  private Metadata metadata(Endpoint endpoint, List<HeaderField> fields) {
+    return new Metadata(dialer.isSecure(endpoint) ? "https" : "http", endpoint.authority(), fields);
   }
 
   /** The same in every other respect, at other endpoints. */
