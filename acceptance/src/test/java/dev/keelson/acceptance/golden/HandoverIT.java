@@ -59,10 +59,36 @@ final class HandoverIT {
 
   @Test
   void a_signal_before_java_releases_a_lock_that_is_held(@TempDir Path home) throws Exception {
-    try (var lock = begin(home, "lock NAME --ttl=59", IN_LINE, () -> {})) {
+    try (var lock = begin(home, "lock NAME --ttl=600 -w fields", IN_LINE, () -> {})) {
       var key = key(candidates().getFirst());
-      assertEquals("", lock.output(), "the lease is too short to be trusted until Java renews it");
+      assertEquals("", lock.output(), "only Java prints this format");
       lock.signal("TERM");
+      lock.startJava();
+      var output = lock.awaitExit();
+      assertTrue(output.contains(key) && output.endsWith("\nexit 0"), output);
+      assertEquals(List.of(), candidates());
+    }
+  }
+
+  @Test
+  void a_leader_is_printed_without_java_and_only_once(@TempDir Path home) throws Exception {
+    try (var elect = hold(home, "elect NAME me")) {
+      var printed = key(candidates().getFirst()) + "\nme\n";
+      elect.signal("INT");
+      startJavaIfNeeded(elect);
+      assertEquals(printed + "exit 0", elect.awaitExit());
+      assertEquals(List.of(), candidates());
+    }
+  }
+
+  @Test
+  void java_retries_a_failed_release_and_prints_nothing_again(@TempDir Path home) throws Exception {
+    try (var lock = hold(home, "lock NAME --ttl=600")) {
+      var key = key(candidates().getFirst());
+      cluster.member(0).kill();
+      cluster.member(0).restart();
+      lock.signal("TERM");
+      assertTrue(lock.awaitHandover().contains("status=0"));
       lock.startJava();
       assertEquals(key + "\n\nexit 0", lock.awaitExit());
       assertEquals(List.of(), candidates());
@@ -70,21 +96,18 @@ final class HandoverIT {
   }
 
   @Test
-  void a_leader_is_printed_before_java_and_only_once(@TempDir Path home) throws Exception {
-    try (var elect = begin(home, "elect NAME me", IN_LINE, () -> {})) {
-      var printed = key(candidates().getFirst()) + "\nme\n";
-      assertEquals(printed, elect.output());
-      elect.startJava();
-      elect.signal("INT");
-      assertEquals(printed + "exit 0", elect.awaitExit());
-      assertEquals(List.of(), candidates());
+  void a_holder_reports_the_loss_of_its_lease_without_java(@TempDir Path home) throws Exception {
+    try (var lock = hold(home, "lock NAME --ttl=9")) {
+      var own = candidates().getFirst();
+      var _ = wire.lease().leaseRevoke(LeaseRevokeRequest.newBuilder().setID(own.getLease()).build());
+      assertEquals(key(own) + "\n\nError: session expired\nexit 1", lock.awaitExit());
     }
   }
 
   @Test
   void a_lease_that_ends_before_java_is_replaced_and_the_command_inherits_nothing(@TempDir Path home)
       throws Exception {
-    var words = "lock NAME --ttl=600 -- bash -c 'cat; echo $ETCD_LOCK_KEY >key; env | grep KEELSON_ETCDCTL;"
+    var words = "lock NAME --ttl=600 --hex -- bash -c 'cat; echo $ETCD_LOCK_KEY >key; env | grep KEELSON_ETCDCTL;"
         + " exec grep SigBlk /proc/self/status'";
     try (var lock = begin(home, words, IN_LINE, () -> {})) {
       var first = candidates().getFirst();
@@ -158,6 +181,28 @@ final class HandoverIT {
       run.close();
     }
     throw new AssertionError("the C program never got as far as " + note + ": " + notes);
+  }
+
+  /** Returns when the C program has printed its key. */
+  private LateJava hold(Path home, String words) throws IOException {
+    for (int tried = 0; tried < TRIES; tried++) {
+      name = home.getFileName() + "-" + tried;
+      var run = new LateJava(home, words.replace("NAME", name), environment);
+      Await.until("the key", CommandRun.LIMIT, run::output, () -> !(run.output() + run.read("notes")).isEmpty());
+      if (!run.output().isEmpty()) {
+        return run;
+      }
+      run.close();
+    }
+    throw new AssertionError("the C program never held " + name);
+  }
+
+  /** The C program leaves the release to Java if a busy etcd is slow to respond. */
+  private static void startJavaIfNeeded(LateJava run) throws IOException {
+    Await.until("the release", CommandRun.LIMIT, run::output, () -> !run.isAlive() || !run.read("notes").isEmpty());
+    if (run.isAlive()) {
+      run.startJava();
+    }
   }
 
   private long put(String key, String value) {

@@ -79,6 +79,10 @@ final class LateJava implements AutoCloseable {
     }
   }
 
+  boolean isAlive() {
+    return process.isAlive();
+  }
+
   void signal(String name) throws IOException, InterruptedException {
     assertEquals(0, new ProcessBuilder("kill", "-" + name, Long.toString(process.pid())).start().waitFor());
   }

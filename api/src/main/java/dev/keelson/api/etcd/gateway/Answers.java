@@ -7,7 +7,7 @@ import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.DynamicMessage;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
-import dev.keelson.api.etcd.v2.text.Json;
+import dev.keelson.base.GoJson;
 import dev.keelson.serving.grpc.InProcessCalls;
 import dev.keelson.serving.grpc.message.WireMessage;
 import java.util.Base64;
@@ -34,7 +34,7 @@ final class Answers {
     }
   }
 
-  static Json write(Json json, Message message) {
+  static GoJson write(GoJson json, Message message) {
     json.openObject();
     for (var field : message.getDescriptorForType().getFields()) {
       if (field.isRepeated()) {
@@ -46,7 +46,7 @@ final class Answers {
     return json.closeObject();
   }
 
-  private static void writeAll(Json json, FieldDescriptor field, Message message) {
+  private static void writeAll(GoJson json, FieldDescriptor field, Message message) {
     if (message.getRepeatedFieldCount(field) > 0) {
       json.name(field.getName()).openArray();
       values(json, field, message);
@@ -55,11 +55,11 @@ final class Answers {
   }
 
   /** What a repeated field holds, without brackets. */
-  static void values(Json json, FieldDescriptor field, Message message) {
+  static void values(GoJson json, FieldDescriptor field, Message message) {
     ((List<?>) message.getField(field)).forEach(value -> value(json, field, value));
   }
 
-  static void value(Json json, FieldDescriptor field, Object value) {
+  static void value(GoJson json, FieldDescriptor field, Object value) {
     switch (value) {
       case Message message -> write(json, message);
       case ByteString bytes -> json.literal('"' + Base64.getEncoder().encodeToString(bytes.toByteArray()) + '"');

@@ -1,6 +1,6 @@
 package dev.keelson.api.etcd.gateway;
 
-import dev.keelson.api.etcd.v2.text.Json;
+import dev.keelson.base.GoJson;
 import io.grpc.Status;
 
 /** The body of an error. Older and newer clients of the gateway look for different fields, so it contains both. */
@@ -9,7 +9,7 @@ public final class ErrorBody {
 
   /** The whole answer of a call that has said nothing yet. */
   public static byte[] whole(Status status) {
-    return new Json().openObject()
+    return new GoJson().openObject()
         .name("error").text(text(status))
         .name("message").text(text(status))
         .name("code").number(status.getCode().value())
@@ -18,7 +18,7 @@ public final class ErrorBody {
 
   /** The last line of a stream. */
   static byte[] last(Status status) {
-    return new Json().openObject().name("error").openObject()
+    return new GoJson().openObject().name("error").openObject()
         .name("grpc_code").number(status.getCode().value())
         .name("http_code").number(httpStatus(status))
         .name("message").text(text(status))

@@ -4,7 +4,7 @@ import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import com.google.protobuf.WireFormat;
-import dev.keelson.api.etcd.v2.text.Json;
+import dev.keelson.base.GoJson;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
@@ -17,7 +17,7 @@ final class JsonPieces {
   private static final int VARINT_BYTES_MAX = 10;
 
   private final Descriptor type;
-  private final Json json = new Json().openObject();
+  private final GoJson json = new GoJson().openObject();
   private byte[] rest = {};
   /** The list that is being written. */
   private @Nullable FieldDescriptor open;

@@ -1,7 +1,7 @@
 package dev.keelson.api.etcd.gateway;
 
 import com.google.protobuf.Descriptors.Descriptor;
-import dev.keelson.api.etcd.v2.text.Json;
+import dev.keelson.base.GoJson;
 import dev.keelson.serving.grpc.InProcessCall;
 import dev.keelson.serving.grpc.message.WireMessage;
 import dev.keelson.serving.http.AnswerStream;
@@ -35,7 +35,7 @@ final class StreamAnswer implements InProcessCall.Caller {
     if (over) {
       return;
     }
-    var json = new Json().openObject().name("result");
+    var json = new GoJson().openObject().name("result");
     byte[] line = Answers.write(json, Answers.parse(type, whole)).closeObject().line();
     begun(from).write(line, () -> from.taken(whole.wireSize()));
   }

@@ -1,7 +1,7 @@
 package dev.keelson.api.etcd.gateway;
 
 import com.google.protobuf.Descriptors.Descriptor;
-import dev.keelson.api.etcd.v2.text.Json;
+import dev.keelson.base.GoJson;
 import dev.keelson.serving.grpc.InProcessCall;
 import dev.keelson.serving.grpc.message.WireMessage;
 import io.grpc.Status;
@@ -42,7 +42,7 @@ final class UnaryAnswer implements InProcessCall.Caller {
   private void send(WireMessage given) {
     switch (given) {
       case WireMessage.Whole whole ->
-          replies.whole(Answers.write(new Json(), Answers.parse(type, whole)).bytes());
+          replies.whole(Answers.write(new GoJson(), Answers.parse(type, whole)).bytes());
       case WireMessage.Chunked chunks -> new ChunkedAnswer(chunks, type, replies.begin(), readers).start();
     }
   }

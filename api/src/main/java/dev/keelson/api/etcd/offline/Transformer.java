@@ -2,7 +2,7 @@ package dev.keelson.api.etcd.offline;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.keelson.api.etcd.backup.KeyDatabase;
-import dev.keelson.api.etcd.v2.text.Json;
+import dev.keelson.base.GoJson;
 import dev.keelson.base.worker.Threads;
 import dev.keelson.store.model.Bytes;
 import dev.keelson.store.model.KeyValue;
@@ -81,7 +81,7 @@ record Transformer(String program) {
   }
 
   private static byte[] json(TreeNode node) {
-    var json = new Json().openObject().name("key").text(node.path().text().array());
+    var json = new GoJson().openObject().name("key").text(node.path().text().array());
     if (node.dir()) {
       json.name("dir").bool(true);
     } else {

@@ -3,10 +3,10 @@ package dev.keelson.api.etcd.gateway;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.google.protobuf.ByteString;
-import dev.keelson.api.etcd.v2.text.Json;
 import dev.keelson.api.proto.etcd.RangeResponse;
 import dev.keelson.api.proto.etcd.ResponseHeader;
 import dev.keelson.api.proto.mvcc.KeyValue;
+import dev.keelson.base.GoJson;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -32,7 +32,7 @@ class JsonPiecesTest {
       text.writeBytes(pieces.add(Arrays.copyOfRange(bytes, at, end), end - at, end == bytes.length));
     }
 
-    assertEquals(new String(Answers.write(new Json(), answer.build()).bytes(), StandardCharsets.UTF_8),
+    assertEquals(new String(Answers.write(new GoJson(), answer.build()).bytes(), StandardCharsets.UTF_8),
         text.toString(StandardCharsets.UTF_8));
   }
 }

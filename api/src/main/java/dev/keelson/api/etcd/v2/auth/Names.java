@@ -1,6 +1,6 @@
 package dev.keelson.api.etcd.v2.auth;
 
-import dev.keelson.api.etcd.v2.text.Json;
+import dev.keelson.base.GoJson;
 import java.util.Collection;
 import java.util.List;
 import java.util.TreeSet;
@@ -48,7 +48,7 @@ record Names(List<String> list, boolean given) {
     return of(all);
   }
 
-  void write(Json json) {
+  void write(GoJson json) {
     if (!given) {
       json.literal("null");
       return;

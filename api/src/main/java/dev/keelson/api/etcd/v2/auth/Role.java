@@ -1,6 +1,6 @@
 package dev.keelson.api.etcd.v2.auth;
 
-import dev.keelson.api.etcd.v2.text.Json;
+import dev.keelson.base.GoJson;
 import java.util.List;
 
 /**
@@ -42,12 +42,12 @@ record Role(String name, Names read, Names write) {
   }
 
   byte[] encode() {
-    var json = new Json();
+    var json = new GoJson();
     write(json);
     return json.bytes();
   }
 
-  void write(Json json) {
+  void write(GoJson json) {
     json.openObject().name("role").text(name).name("permissions").openObject().name("kv").openObject();
     read.write(json.name("read"));
     write.write(json.name("write"));

@@ -1,6 +1,6 @@
 package dev.keelson.api.etcd.v2.auth;
 
-import dev.keelson.api.etcd.v2.text.Json;
+import dev.keelson.base.GoJson;
 import dev.keelson.store.model.Bytes;
 import dev.keelson.store.v2.TreePath;
 import java.util.concurrent.CompletableFuture;
@@ -21,7 +21,7 @@ final class RoleEntries implements Entries {
 
   @Override
   public byte[] list() {
-    var json = new Json().openObject().name("roles").openArray();
+    var json = new GoJson().openObject().name("roles").openArray();
     tree.roles().forEach(role -> role.write(json));
     return json.closeArray().closeObject().line();
   }
@@ -32,7 +32,7 @@ final class RoleEntries implements Entries {
   }
 
   private static byte[] toJson(Role role) {
-    var json = new Json();
+    var json = new GoJson();
     role.write(json);
     return json.line();
   }

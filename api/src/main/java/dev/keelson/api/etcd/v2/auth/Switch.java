@@ -1,6 +1,6 @@
 package dev.keelson.api.etcd.v2.auth;
 
-import dev.keelson.api.etcd.v2.text.Json;
+import dev.keelson.base.GoJson;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -21,7 +21,7 @@ final class Switch {
   }
 
   byte[] show() {
-    return new Json().openObject().name("enabled").bool(tree.isEnabled()).closeObject().line();
+    return new GoJson().openObject().name("enabled").bool(tree.isEnabled()).closeObject().line();
   }
 
   CompletableFuture<Void> enable() {

@@ -1,6 +1,6 @@
 package dev.keelson.api.etcd.v2.auth;
 
-import dev.keelson.api.etcd.v2.text.Json;
+import dev.keelson.base.GoJson;
 import java.util.List;
 
 /**
@@ -37,7 +37,7 @@ record User(String name, String passwordHash, Names roles) {
   }
 
   byte[] encode() {
-    var json = new Json().openObject().name("user").text(name).name("password").text(passwordHash);
+    var json = new GoJson().openObject().name("user").text(name).name("password").text(passwordHash);
     roles.write(json.name("roles"));
     return json.closeObject().bytes();
   }
@@ -64,7 +64,7 @@ record User(String name, String passwordHash, Names roles) {
 
   /** The response to a client that has changed the user. */
   byte[] toJson() {
-    var json = new Json().openObject().name("user").text(name);
+    var json = new GoJson().openObject().name("user").text(name);
     roles.write(json.name("roles"));
     return json.closeObject().line();
   }

@@ -1,7 +1,7 @@
 package dev.keelson.api.etcd.v2.auth;
 
 import dev.keelson.api.etcd.auth.Passwords;
-import dev.keelson.api.etcd.v2.text.Json;
+import dev.keelson.base.GoJson;
 import dev.keelson.store.model.Bytes;
 import dev.keelson.store.v2.TreePath;
 import java.util.List;
@@ -24,7 +24,7 @@ final class UserEntries implements Entries {
   @Override
   public byte[] list() {
     var users = tree.users();
-    var json = new Json().openObject().name("users");
+    var json = new GoJson().openObject().name("users");
     if (users.isEmpty()) {
       return json.literal("null").closeObject().line();
     }
@@ -37,13 +37,13 @@ final class UserEntries implements Entries {
   @Override
   public byte[] show(String name) {
     var user = existing(name).value();
-    var json = new Json();
+    var json = new GoJson();
     write(json, user, user.roles().list().stream()
         .map(role -> tree.role(role).orElseThrow(() -> RoleEntries.missing(role)).value()).toList());
     return json.line();
   }
 
-  private static void write(Json json, User user, List<Role> roles) {
+  private static void write(GoJson json, User user, List<Role> roles) {
     json.openObject().name("user").text(user.name());
     if (!roles.isEmpty()) {
       json.name("roles").openArray();

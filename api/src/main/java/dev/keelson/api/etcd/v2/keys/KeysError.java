@@ -1,6 +1,6 @@
 package dev.keelson.api.etcd.v2.keys;
 
-import dev.keelson.api.etcd.v2.text.Json;
+import dev.keelson.base.GoJson;
 import dev.keelson.store.model.Bytes;
 import dev.keelson.store.v2.TreeRefusal;
 
@@ -52,7 +52,7 @@ record KeysError(int code, String message, Bytes cause, long index) {
   }
 
   byte[] body() {
-    var json = new Json().openObject().name("errorCode").number(code).name("message").text(message);
+    var json = new GoJson().openObject().name("errorCode").number(code).name("message").text(message);
     if (!cause.isEmpty()) {
       json.name("cause").text(cause.array());
     }

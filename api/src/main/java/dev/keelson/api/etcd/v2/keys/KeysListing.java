@@ -1,7 +1,7 @@
 package dev.keelson.api.etcd.v2.keys;
 
 import dev.keelson.api.etcd.tree.TreeService;
-import dev.keelson.api.etcd.v2.text.Json;
+import dev.keelson.base.GoJson;
 import dev.keelson.serving.http.AnswerStream;
 import dev.keelson.store.v2.TreeCursor;
 import dev.keelson.store.v2.TreePart;
@@ -21,7 +21,7 @@ final class KeysListing {
   private final TreeService treeService;
   private final TreeCursor cursor;
   private final AnswerStream stream;
-  private final Json json = new Json();
+  private final GoJson json = new GoJson();
 
   /** For each directory that has not closed: whether it has shown a child. */
   private final Deque<Boolean> populated = new ArrayDeque<>();

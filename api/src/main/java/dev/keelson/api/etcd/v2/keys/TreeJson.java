@@ -1,6 +1,6 @@
 package dev.keelson.api.etcd.v2.keys;
 
-import dev.keelson.api.etcd.v2.text.Json;
+import dev.keelson.base.GoJson;
 import dev.keelson.base.GoTime;
 import dev.keelson.store.model.Bytes;
 import dev.keelson.store.v2.TreeEvent;
@@ -11,7 +11,7 @@ final class TreeJson {
   private TreeJson() {}
 
   static byte[] event(TreeEvent event) {
-    var json = new Json().openObject().name("action").text(event.action().word());
+    var json = new GoJson().openObject().name("action").text(event.action().word());
     node(json.name("node"), event.node());
     event.prevNode().ifPresent(previous -> node(json.name("prevNode"), previous));
     return json.closeObject().line();
@@ -19,11 +19,11 @@ final class TreeJson {
 
   /** For clients that do not want the value back. */
   static byte[] actionAlone(TreeEvent event) {
-    return new Json().openObject().name("action").text(event.action().word()).closeObject().line();
+    return new GoJson().openObject().name("action").text(event.action().word()).closeObject().line();
   }
 
   /** With all that is in it. */
-  static void node(Json json, TreeNode node) {
+  static void node(GoJson json, TreeNode node) {
     head(json, node);
     if (!node.nodes().isEmpty()) {
       json.name("nodes").openArray();
@@ -34,7 +34,7 @@ final class TreeJson {
   }
 
   /** What comes before a directory's children. */
-  static void head(Json json, TreeNode node) {
+  static void head(GoJson json, TreeNode node) {
     json.openObject();
     if (!node.path().isRoot()) {
       json.name("key").text(node.path().text().array());
@@ -46,13 +46,13 @@ final class TreeJson {
     lifetime(json, node);
   }
 
-  static void tail(Json json, TreeNode node) {
+  static void tail(GoJson json, TreeNode node) {
     index(json, "modifiedIndex", node.modifiedIndex());
     index(json, "createdIndex", node.createdIndex());
     json.closeObject();
   }
 
-  private static void lifetime(Json json, TreeNode node) {
+  private static void lifetime(GoJson json, TreeNode node) {
     if (node.lifetime().isPermanent()) {
       return;
     }
@@ -62,7 +62,7 @@ final class TreeJson {
     }
   }
 
-  private static void index(Json json, String name, long index) {
+  private static void index(GoJson json, String name, long index) {
     if (index != 0) {
       json.name(name).unsigned(index);
     }

@@ -3,7 +3,7 @@ package dev.keelson.api.etcd.v2.members;
 import dev.keelson.api.etcd.cluster.ClusterVersion;
 import dev.keelson.api.etcd.member.RunningCluster;
 import dev.keelson.api.etcd.v2.text.Answers;
-import dev.keelson.api.etcd.v2.text.Json;
+import dev.keelson.base.GoJson;
 import dev.keelson.raft.PeerPages;
 import dev.keelson.store.Store;
 import dev.keelson.store.View;
@@ -56,7 +56,7 @@ public final class MembersForPeers implements PeerPages {
   }
 
   private Page members() {
-    var json = new Json().openArray();
+    var json = new GoJson().openArray();
     try (View view = store.view()) {
       view.members().forEach(member -> write(json, member));
     }
@@ -65,7 +65,7 @@ public final class MembersForPeers implements PeerPages {
         : Map.of(Answers.CLUSTER_ID, clusterId, RunningCluster.FORMAT_HEADER, Integer.toString(format)));
   }
 
-  private static void write(Json json, Member member) {
+  private static void write(GoJson json, Member member) {
     json.openObject().name("id").unsigned(member.id());
     urls(json, "peerURLs", member.peerUrls());
     if (member.learner()) {
@@ -80,7 +80,7 @@ public final class MembersForPeers implements PeerPages {
     json.closeObject();
   }
 
-  private static void urls(Json json, String name, List<String> urls) {
+  private static void urls(GoJson json, String name, List<String> urls) {
     json.name(name).openArray();
     urls.forEach(json::text);
     json.closeArray();

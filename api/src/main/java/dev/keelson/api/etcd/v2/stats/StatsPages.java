@@ -3,8 +3,8 @@ package dev.keelson.api.etcd.v2.stats;
 import dev.keelson.api.etcd.page.Page;
 import dev.keelson.api.etcd.page.Texts;
 import dev.keelson.api.etcd.v2.text.Answers;
-import dev.keelson.api.etcd.v2.text.Json;
 import dev.keelson.base.GoDuration;
+import dev.keelson.base.GoJson;
 import dev.keelson.base.GoTime;
 import dev.keelson.raft.AppendFigures;
 import dev.keelson.raft.Replica;
@@ -53,7 +53,7 @@ public final class StatsPages {
 
   private void self(HttpCall call) {
     var appends = replica.appends();
-    var json = new Json().openObject()
+    var json = new GoJson().openObject()
         .name("name").text(name)
         .name("id").text(Long.toHexString(memberId))
         .name("state").text(replica.status().leads() ? "StateLeader" : "StateFollower")
@@ -64,7 +64,7 @@ public final class StatsPages {
     Answers.json(call, 200, json.closeObject().bytes(), Map.of());
   }
 
-  private void leaderInfo(Json json) {
+  private void leaderInfo(GoJson json) {
     long leader = leaderTracker.leaderId();
     json.name("leaderInfo").openObject()
         .name("leader").text(leader == 0 ? "" : Long.toHexString(leader))
@@ -73,7 +73,7 @@ public final class StatsPages {
         .closeObject();
   }
 
-  private static void flow(Json json, String direction, AppendFigures.Flow flow) {
+  private static void flow(GoJson json, String direction, AppendFigures.Flow flow) {
     json.unsigned(flow.count());
     if (flow.requestsPerSecond() != 0) {
       json.name(direction + "PkgRate").decimal(flow.requestsPerSecond());
@@ -88,7 +88,7 @@ public final class StatsPages {
       Answers.message(call, 403, "not current leader", Map.of());
       return;
     }
-    var json = new Json().openObject().name("leader").text(Long.toHexString(memberId));
+    var json = new GoJson().openObject().name("leader").text(Long.toHexString(memberId));
     json.name("followers").openObject();
     var followers = new TreeMap<String, AppendFigures.Follower>();
     replica.appends().followers().forEach((id, figures) -> followers.put(Long.toHexString(id), figures));
@@ -96,7 +96,7 @@ public final class StatsPages {
     Answers.json(call, 200, json.closeObject().closeObject().bytes(), Map.of());
   }
 
-  private static void follower(Json json, AppendFigures.Follower figures) {
+  private static void follower(GoJson json, AppendFigures.Follower figures) {
     json.openObject()
         .name("latency").openObject()
         .name("current").decimal(figures.currentMillis())
@@ -114,7 +114,7 @@ public final class StatsPages {
 
   private void store(HttpCall call) {
     var stats = tree.get();
-    var json = new Json().openObject();
+    var json = new GoJson().openObject();
     for (var counter : TreeCounter.values()) {
       json.name(counter.field()).unsigned(stats.count(counter));
     }

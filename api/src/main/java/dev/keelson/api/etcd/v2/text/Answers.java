@@ -1,5 +1,6 @@
 package dev.keelson.api.etcd.v2.text;
 
+import dev.keelson.base.GoJson;
 import dev.keelson.serving.http.Header;
 import dev.keelson.serving.http.HttpCall;
 import java.util.List;
@@ -29,6 +30,6 @@ public final class Answers {
 
   /** A refusal outside of {@code /v2/keys}: {@code {"message":...}}, without a line break. */
   public static void message(HttpCall call, int status, String message, Map<String, String> headers) {
-    json(call, status, new Json().openObject().name("message").text(message).closeObject().bytes(), headers);
+    json(call, status, new GoJson().openObject().name("message").text(message).closeObject().bytes(), headers);
   }
 }
