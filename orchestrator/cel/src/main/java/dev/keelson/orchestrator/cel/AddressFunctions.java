@@ -45,7 +45,7 @@ final class AddressFunctions {
         .member("prefixLength", SimpleType.INT, NETWORK, network -> (long) network.bits());
   }
 
-  /** Stricter than for fields of objects: no IPv4 address in the form of IPv6, no group of more than four digits. */
+  /** Parses more strictly than field validation: rejects IPv4-mapped addresses and groups of over four digits. */
   static Optional<InetAddress> parse(String text) {
     return IpSyntax.parse(text)
         .filter(address -> (address instanceof Inet4Address) != text.contains(":") && !text.matches(".*\\w{5}.*"));

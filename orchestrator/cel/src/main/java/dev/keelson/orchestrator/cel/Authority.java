@@ -4,16 +4,16 @@ import dev.keelson.orchestrator.cel.type.Declared;
 
 /** The variable {@code authorizer} of expressions, for one user. */
 public interface Authority {
-  /** Of the variable. */
+  /** The CEL type of the variable. */
   Declared TYPE = Declared.opaque("kubernetes.authorization.Authorizer");
 
-  /** For a service account instead. */
+  /** Returns the authorizer for a service account. */
   Authority as(String namespace, String name);
 
-  /** May the user do this on a path that is no resource? */
+  /** Decides whether the user may access a non-resource path. */
   Ruling decide(String path, String verb);
 
-  /** May the user do this with a resource? */
+  /** Decides whether the user may access a resource. */
   Ruling decide(Aim aim, String verb);
 
   /** {@code authorizer.path(path)}. */
@@ -23,13 +23,13 @@ public interface Authority {
   record Group(Authority authority, String group) {}
 
   /**
-   * A resource, or a part of it: {@code authorizer.group(group).resource(resource)} and so on.
+   * The target of a resource check: {@code authorizer.group(group).resource(resource)} and so on.
    *
-   * @param fields a selector, as lists have it; may be empty
+   * @param fields a field selector; may be empty
    */
   record Aim(Authority authority, String group, String resource, String subresource, String namespace, String name,
       String fields) {
-    /** Of the variable {@code authorizer.requestResource}. */
+    /** The CEL type of the variable {@code authorizer.requestResource}. */
     public static final Declared TYPE = Declared.opaque("kubernetes.authorization.ResourceCheck");
 
     Aim subresource(String other) {

@@ -1,11 +1,11 @@
 package dev.keelson.orchestrator.cel;
 
-/** The maximum total cost of the expressions about one object, in CEL's units. Owned by one thread. */
+/** Limits the total CEL cost of the expressions for one object. Only the thread that evaluates them uses it. */
 public final class Budget {
-  /** Of the rules for an object: about a second. */
+  /** The budget for the validation rules of an object: about a second. */
   public static final long RULES = 10_000_000;
 
-  /** For match conditions: about a quarter of a second. */
+  /** The budget for match conditions: about a quarter of a second. */
   public static final long CONDITIONS = 2_500_000;
 
   private long left;
@@ -14,17 +14,17 @@ public final class Budget {
     this.left = units;
   }
 
-  /** Whether something has cost more than there was. */
+  /** Whether the budget has been exceeded. */
   public boolean isSpent() {
     return left < 0;
   }
 
-  /** Nothing more is evaluated. */
+  /** Exhausts the budget, so that nothing more is evaluated. */
   public void end() {
     left = -1;
   }
 
-  /** Throws {@link Spent} when there is not as much. */
+  /** Deducts a cost, and throws {@link Spent} if it exceeds the remaining budget. */
   public void spend(long units) {
     left -= units;
     if (left < 0) {
@@ -33,7 +33,7 @@ public final class Budget {
     }
   }
 
-  /** There is no evaluating any further. */
+  /** Stops evaluation because a cost limit was exceeded. */
   public static final class Spent extends BadExpression {
     private static final long serialVersionUID = 1;
 
@@ -44,7 +44,7 @@ public final class Budget {
       this.byOne = byOne;
     }
 
-    /** An expression alone has cost too much. */
+    /** Reports that a single expression exceeded the limit per call. */
     static Spent byOne() {
       return new Spent(true, "operation cancelled: actual cost limit exceeded");
     }

@@ -28,7 +28,7 @@ public final class DeviceSelector {
 
   private final Expression expression;
 
-  /** A stored selector. If it does not compile, {@link #matches} says so. */
+  /** Compiles a stored selector. If that fails, {@link #matches} throws the error. */
   public DeviceSelector(String text) {
     this.expression = language(Release.LATEST).compileStored(text);
   }

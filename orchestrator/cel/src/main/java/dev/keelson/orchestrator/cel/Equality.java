@@ -25,7 +25,7 @@ final class Equality {
 
   private Equality() {}
 
-  /** Whether {@link #bindings} has what replaces this function of the language. */
+  /** Whether {@link #bindings} replaces this standard overload. */
   static boolean replaces(Object overload) {
     return overload instanceof EqualsOverload || overload instanceof NotEqualsOverload
         || overload instanceof AddOverload || overload instanceof InOverload;

@@ -5,12 +5,12 @@ import dev.keelson.orchestrator.cel.cost.Meter;
 import java.util.Map;
 import java.util.regex.Pattern;
 
-/** A compiled expression. */
+/** A compiled CEL expression. Thread-safe. */
 public final class Expression {
   private final String text;
   private final Program program;
 
-  /** What the language made of the text. */
+  /** The executable form of the expression. */
   @FunctionalInterface
   interface Program {
     Object run(Map<String, ?> variables, Meter meter) throws CelEvaluationException;
@@ -22,12 +22,11 @@ public final class Expression {
   }
 
   /**
-   * Evaluates it.
+   * Evaluates the expression and charges its cost to the budget.
    *
-   * @param variables as {@link Values} makes them
-   * @param budget pays for it
-   * @throws BadExpression when that fails
-   * @throws Budget.Spent when it costs too much
+   * @param variables values converted by {@link Values}
+   * @throws BadExpression if evaluation fails
+   * @throws Budget.Spent if a cost limit is exceeded
    */
   public Object evaluate(Map<String, ?> variables, Budget budget) {
     var meter = new Meter();
@@ -37,7 +36,7 @@ public final class Expression {
       return result;
     } catch (CelEvaluationException failed) {
       pay(meter, budget);
-      // Of a function that refuses its arguments, the language only says that it has failed.
+      // If a function rejects its arguments, only the cause has the reason.
       var why = failed.getCause() instanceof IllegalArgumentException refused ? refused : failed;
       throw new BadExpression(String.valueOf(why.getMessage()));
     }
@@ -50,7 +49,7 @@ public final class Expression {
     }
   }
 
-  /** Whether it says yes; what is no boolean does not. */
+  /** Whether the expression evaluates to true. A non-boolean result counts as false. */
   public boolean holds(Map<String, ?> variables, Budget budget) {
     return Boolean.TRUE.equals(evaluate(variables, budget));
   }

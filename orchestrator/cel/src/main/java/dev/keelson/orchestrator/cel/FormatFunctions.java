@@ -27,7 +27,7 @@ final class FormatFunctions {
   private static final String UUID = "(?i)^[0-9a-f]{8}-?[0-9a-f]{4}-?[0-9a-f]{4}-?[0-9a-f]{4}-?[0-9a-f]{12}$";
   private static final String WITH_SECONDS = ".{11}\\d\\d:\\d\\d:.*";
 
-  /** What is wrong with a text; nothing when it has the form. */
+  /** Validates a string, and returns no problems if it has the format. */
   @FunctionalInterface
   interface Format {
     List<String> problems(String text);

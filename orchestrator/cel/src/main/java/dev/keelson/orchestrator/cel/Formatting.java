@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
  * maps and numbers look different.
  */
 final class Formatting {
-  /** After the point, unless a clause says otherwise. */
+  /** The default number of decimal places. */
   static final int DIGITS = 6;
 
   private static final Pattern CLAUSE = Pattern.compile("%(?:\\.(\\d{1,3}))?(.?)", Pattern.DOTALL);
@@ -89,7 +89,7 @@ final class Formatting {
     return String.format(Locale.US, "%,." + digits + "f", number.setScale(digits, RoundingMode.HALF_EVEN));
   }
 
-  /** Go typesets it, and ignores the precision of the clause. */
+  /** Writes a superscript exponent and ignores the precision of the clause, as Go does. */
   private static String scientific(BigDecimal number) {
     var rounded = number.round(new MathContext(DIGITS + 1, RoundingMode.HALF_EVEN));
     int exponent = rounded.precision() - rounded.scale() - 1;

@@ -20,7 +20,7 @@ final class Functions {
   /**
    * A type of values.
    *
-   * @param java by which the value is known when an expression runs
+   * @param java the class of the values at run time
    */
   record ValueType<T>(CelType type, Class<T> java) {}
 
@@ -82,7 +82,6 @@ final class Functions {
     return this;
   }
 
-  /** A function of three things. */
   interface ThreeToOne<A, B, C> {
     Object apply(A self, B first, C second);
   }
@@ -108,7 +107,7 @@ final class Functions {
         .map(each -> CelFunctionDecl.newFunctionDeclaration(each.getKey(), each.getValue())).toList();
   }
 
-  /** Together by name: which one is meant is often known only when an expression runs. */
+  /** Returns the bindings grouped by name, because an overload can often be resolved only at run time. */
   List<CelFunctionBinding> bindings() {
     return bindings.entrySet().stream()
         .flatMap(each -> CelFunctionBinding.fromOverloads(each.getKey(), each.getValue()).stream()).toList();

@@ -21,12 +21,12 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
-/** Compiles expressions with given variables. */
+/** Compiles CEL expressions for a given set of variables. Immutable. */
 public final class Language {
   private final Map<String, Declared> variables;
   private final Release release;
 
-  /** What only some kinds of expressions have. */
+  /** Adds the libraries that only some kinds of expressions have. */
   private final UnaryOperator<CelBuilder> additions;
 
   private final boolean mutations;
@@ -37,17 +37,17 @@ public final class Language {
   private final CelTypeProvider types;
   private final Cel cel;
 
-  /** The types of these variables are known when expressions are evaluated, not before. */
+  /** Declares dynamically typed variables. */
   public Language(Set<String> variables) {
     this(variables.stream().collect(Collectors.toMap(Function.identity(), _ -> Declared.ANY)));
   }
 
-  /** With all libraries, as stored expressions need them whichever release is emulated. */
+  /** Enables all libraries, because stored expressions may use them whichever release is emulated. */
   public Language(Map<String, Declared> variables) {
     this(variables, Release.LATEST);
   }
 
-  /** With only the libraries that the release accepts in new expressions. */
+  /** Enables only the libraries that the release accepts in new expressions. */
   public Language(Map<String, Declared> variables, Release release) {
     this(variables, release, UnaryOperator.identity(), false);
   }
@@ -83,22 +83,22 @@ public final class Language {
     }
   }
 
-  /** With more variables, or others. */
+  /** Returns a copy with these variables added or replaced. */
   public Language with(Map<String, Declared> more) {
     var all = new LinkedHashMap<>(variables);
     all.putAll(more);
     return new Language(all, release, additions, mutations, stored);
   }
 
-  /** With the types {@code Object} and {@code JSONPatch}, for the expressions of a mutating policy. */
+  /** Returns a copy with the types {@code Object} and {@code JSONPatch}, for the expressions of a mutating policy. */
   public Language withMutations() {
     return new Language(
         variables, release, builder -> MutationTypes.addFunctions(additions.apply(builder)), true, stored);
   }
 
   /**
-   * Accepts all libraries in these expressions, which an object has already: they may have been stored before the
-   * emulated version was lowered.
+   * Returns a copy that allows all libraries in the expressions that an object already has. They may have been stored
+   * before the emulated version was lowered.
    */
   public Language keeping(Collection<String> expressions) {
     return expressions.isEmpty() || release == Release.LATEST
@@ -112,7 +112,7 @@ public final class Language {
     return mutations ? MutationTypes.addTypes(cel.toCelBuilder(), types, text).build() : cel;
   }
 
-  /** With only the libraries that this release accepts in new expressions. */
+  /** Returns a copy with only the libraries that this release accepts in new expressions. */
   public Language in(Release other) {
     return other == release ? this : new Language(variables, other, additions, mutations, stored);
   }
@@ -120,7 +120,7 @@ public final class Language {
   /**
    * Compiles an expression.
    *
-   * @throws BadExpression when it is none, with the place of the error
+   * @throws BadExpression if it is invalid, with the position of the error
    */
   public Expression compile(String text) {
     try {
@@ -134,7 +134,7 @@ public final class Language {
     }
   }
 
-  /** The same for what has been stored: one that is none any more fails when it is evaluated. */
+  /** Compiles a stored expression. If it is no longer valid, the error is thrown when it is evaluated. */
   public Expression compileStored(String text) {
     try {
       return compile(text);
@@ -146,9 +146,9 @@ public final class Language {
   }
 
   /**
-   * Says what is known of an expression before it runs.
+   * Type-checks an expression without evaluating it.
    *
-   * @throws BadExpression when it is none, with the place of the error
+   * @throws BadExpression if it is invalid, with the position of the error
    */
   public Outline examine(String text) {
     return new Outline(checked(celFor(text), text));

@@ -15,10 +15,10 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /** The functions and macros that a release of Kubernetes accepts in new expressions (apiserver's cel/environment). */
 final class Libraries {
-  /** Iterations of macros in one evaluation. Each costs something, so that the meter ends it before. */
+  /** The limit on macro iterations per evaluation. Every iteration has a cost, so the cost limit is hit first. */
   private static final int ITERATIONS_MAX = (int) Meter.LIMIT;
 
-  /** Each is built once, at its first use: it takes long. */
+  /** The environments, each built at its first use because building is slow. */
   private static final Map<Release, Cel> BUILT = new ConcurrentHashMap<>();
 
   private Libraries() {}
@@ -53,7 +53,7 @@ final class Libraries {
     return builder.build();
   }
 
-  /** Those that Kubernetes adds to CEL (apiserver's cel/library). */
+  /** Returns the functions that Kubernetes adds to CEL (apiserver's cel/library). */
   private static Functions functions(Release release) {
     var functions = new Functions();
     ListFunctions.add(functions);

@@ -22,7 +22,7 @@ final class Matching {
 
   private Matching() {}
 
-  /** Whether {@link #bindings} has what replaces this function of the language. */
+  /** Whether {@link #bindings} replaces this standard overload. */
   static boolean replaces(Object overload) {
     return overload instanceof MatchesOverload;
   }

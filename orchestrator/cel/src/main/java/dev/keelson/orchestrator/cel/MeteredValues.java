@@ -26,7 +26,7 @@ record MeteredValues(CelValueProvider structs) implements CelValueProvider {
 
     @Override
     public Object maybeUnwrap(Object value) {
-      // Lists and maps that an expression has made are immutable. Those of its variables are limited by the request.
+      // Lists and maps that an expression has created are immutable. Those of its variables are limited by the request.
       switch (value) {
         case ImmutableCollection<?> list -> Meter.handle(CONTAINER_ITEMS + list.size());
         case ImmutableMap<?, ?> map -> Meter.handle(CONTAINER_ITEMS + map.size());

@@ -7,7 +7,7 @@ import java.util.Optional;
 /**
  * An IP network.
  *
- * @param address as it was written, with bits beyond the prefix
+ * @param address the address as written, including host bits
  */
 record Network(InetAddress address, int bits) {
   static Optional<Network> parse(String text) {
@@ -29,7 +29,7 @@ record Network(InetAddress address, int bits) {
     return other.bits >= bits && contains(other.address);
   }
 
-  /** Without the bits beyond the prefix. */
+  /** Returns the network with the host bits cleared. */
   Network masked() {
     var bytes = address.getAddress();
     for (int i = 0; i < bytes.length; i++) {

@@ -5,7 +5,7 @@ import dev.cel.common.types.CelTypes;
 import dev.keelson.orchestrator.cel.cost.Estimator;
 import dev.keelson.orchestrator.cel.type.Declared;
 
-/** What is known of an expression before it is evaluated. */
+/** A type-checked expression: its result type, the variables it uses and its estimated cost. */
 public final class Outline {
   private final CelAbstractSyntaxTree ast;
 
@@ -13,17 +13,17 @@ public final class Outline {
     this.ast = ast;
   }
 
-  /** Of its result, as the language names it: {@code bool}, {@code list}. */
+  /** Returns the name of the result type: {@code bool}, {@code list}. */
   public String type() {
     return ast.getResultType().name();
   }
 
-  /** Of its result, with parameters: {@code list(int)}. */
+  /** Returns the result type with its parameters: {@code list(int)}. */
   public String fullType() {
     return CelTypes.format(ast.getResultType());
   }
 
-  /** Of its result, to be that of a variable in other expressions. */
+  /** Returns the result type, for declaring a variable in other expressions. */
   public Declared result() {
     return Declared.of(ast.getResultType());
   }
@@ -33,9 +33,9 @@ public final class Outline {
   }
 
   /**
-   * What it costs at most.
+   * Estimates the maximum cost.
    *
-   * @param root the type of the value that it is about
+   * @param root the type of the value that the expression validates
    */
   public long cost(Declared root) {
     return Estimator.most(ast, root);

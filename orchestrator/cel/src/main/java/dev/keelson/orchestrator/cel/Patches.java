@@ -12,9 +12,9 @@ import java.util.Base64;
 import java.util.Collection;
 import java.util.Map;
 
-/** Converts the result of a mutation's expression to JSON. Owned by one conversion. */
+/** Converts the result of a mutation's expression to JSON. Each call uses its own instance. */
 public final class Patches {
-  /** As for a request. A value may contain another many times, so its cost does not bound its size. */
+  /** The size limit of a request. A value may contain another many times, so its cost does not bound its size. */
   private static final long SIZE_MAX = 3 << 20;
   private static final int DEPTH_MAX = 200;
   private static final JsonNodeFactory JSON = JsonNodeFactory.instance;

@@ -9,7 +9,7 @@ import java.util.ArrayDeque;
  * {@code ((a{1000}){1000}){1000}} would take all memory.
  */
 public final class Patterns {
-  /** Atoms after the expansion. Go allows nested repetitions up to a product of 1,000. */
+  /** The maximum number of atoms after expansion. Go allows nested repetitions up to a product of 1,000. */
   private static final long SIZE_MAX = 200_000;
   private static final java.util.regex.Pattern TOKEN = java.util.regex.Pattern.compile(
       "\\\\Q.*?(?:\\\\E|\\z)|\\\\[xpP]\\{\\^?\\w*+\\}|\\\\.|\\(\\?[imsU-]*+\\)"

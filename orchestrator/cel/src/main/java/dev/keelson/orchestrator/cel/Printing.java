@@ -17,12 +17,12 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Values as texts, as Go's CEL writes them: for {@code string()}, and for {@code %s} in a format. */
+/** Converts values to strings as cel-go does, for {@code string()}, and for {@code %s} in a format. */
 final class Printing {
   private static final Set<StringOverload> REPLACED = Set.of(
       StringOverload.DOUBLE_TO_STRING, StringOverload.DURATION_TO_STRING, StringOverload.TIMESTAMP_TO_STRING);
 
-  /** Decimal exponents between which Go's {@code %g} writes a number without one. */
+  /** Decimal exponents between which Go's {@code %g} writes a number without an exponent. */
   private static final int PLAIN_EXPONENT_MIN = -4;
   private static final int PLAIN_EXPONENT_MAX = 5;
 
@@ -30,7 +30,7 @@ final class Printing {
 
   private Printing() {}
 
-  /** Whether {@link #add} has what replaces this function of the language. */
+  /** Whether {@link #add} replaces this standard overload. */
   static boolean replaces(Object overload) {
     return REPLACED.contains(overload);
   }

@@ -11,7 +11,7 @@ import java.util.function.IntUnaryOperator;
 
 /** Functions for regular expressions (apiserver's cel/library/regex), and some for strings. */
 final class TextFunctions {
-  /** Of the language's library. Its searches would be hidden by those for lists where a value's type is not known. */
+  /** The library functions replaced here. On dynamically typed values, the list overloads would hide its indexOf. */
   static final Set<CelStringExtensions.Function> REPLACED = Set.of(CelStringExtensions.Function.FORMAT,
       CelStringExtensions.Function.INDEX_OF, CelStringExtensions.Function.LAST_INDEX_OF);
 
@@ -50,13 +50,13 @@ final class TextFunctions {
         ? -1 : place(text, from.applyAsInt(text.offsetByCodePoints(0, (int) offset)));
   }
 
-  /** The language counts code points. */
+  /** Converts a char index to an index in code points, which CEL uses. */
   private static long place(String text, int index) {
     return index < 0 ? -1 : text.codePointCount(0, index);
   }
 
   /**
-   * As in Go, an empty match right behind another match does not count, nor one inside a character.
+   * Returns the matches. As in Go, skips empty matches right after another match or inside a character.
    *
    * @param limit negative for all
    */

@@ -10,15 +10,14 @@ import java.util.Optional;
 import java.util.RandomAccess;
 import java.util.SequencedMap;
 
-/**
- * A list whose items come in an order that means nothing: a set, or items that are told apart by keys (a schema's
- * x-kubernetes-list-type; apiserver's cel/common/values). Immutable.
- */
+/** A list with x-kubernetes-list-type set or map, whose order is irrelevant (cel/common/values). Immutable. */
 final class Unordered extends AbstractList<Object> implements RandomAccess {
   private final List<Object> items;
   private final List<String> keys;
 
-  /** @param keys members of the items; none for a set */
+  /**
+   * @param keys the fields that identify an item; empty for a set
+   */
   Unordered(List<Object> items, List<String> keys) {
     this.items = List.copyOf(items);
     this.keys = List.copyOf(keys);
@@ -42,7 +41,7 @@ final class Unordered extends AbstractList<Object> implements RandomAccess {
         Optional.ofNullable(known.get(key(other))).filter(item -> Equality.same(item, other)).isPresent());
   }
 
-  /** Those that were there stay where they are, in the other's form if it has them too. */
+  /** Merges the lists. An item with a known key replaces the existing item in place; the others are appended. */
   Unordered with(Collection<?> others) {
     SequencedMap<Object, Object> merged = new LinkedHashMap<>();
     items.forEach(item -> merged.put(key(item), item));

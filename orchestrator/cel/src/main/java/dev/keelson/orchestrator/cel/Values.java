@@ -19,12 +19,12 @@ import java.util.List;
 public final class Values {
   private Values() {}
 
-  /** A value that has no schema. */
+  /** Converts a value that has no schema. */
   public static Object of(JsonNode value) {
     return of(value, JSONSchemaProps.ABSENT);
   }
 
-  /** One value with all that is in it. */
+  /** Converts a value recursively. */
   public static Object of(JsonNode value, JSONSchemaProps schema) {
     return switch (value.getNodeType()) {
       case STRING -> text(value.textValue(), schema.format());

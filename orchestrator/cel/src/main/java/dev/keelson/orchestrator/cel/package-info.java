@@ -1,8 +1,8 @@
 /**
  * The Common Expression Language (CEL), in which users write rules for objects and selectors for devices.
  *
- * <p>Enter at {@link dev.keelson.orchestrator.cel.Language}. Expressions are immutable and can be shared. The library
- * is loaded when the first expression is compiled.
+ * <p>Enter at {@link dev.keelson.orchestrator.cel.Language}. Expressions are immutable and are evaluated on the
+ * caller's thread. The library is loaded when the first expression is compiled.
  *
  * <p>Must not know: kinds, requests, storage.
  */

@@ -6,14 +6,14 @@ import java.util.Optional;
 /**
  * A function call in an expression.
  *
- * @param function as the language names it; operators are {@code _+_} and the like
- * @param self of {@code self.function()}
+ * @param function the name in CEL, such as {@code _+_} for an operator
+ * @param self the receiver in {@code self.function()}
  */
 record Call(String function, Optional<Operand> self, List<Operand> arguments) {
   /**
-   * What it costs, without its arguments.
+   * The cost of a call, excluding its arguments.
    *
-   * @param size of the result, where it is known
+   * @param size the size of the result, if known
    */
   record Estimate(Range cost, Optional<Range> size) {
     static Estimate of(Range cost) {
@@ -29,7 +29,7 @@ record Call(String function, Optional<Operand> self, List<Operand> arguments) {
     return arguments.get(index);
   }
 
-  /** The first one, {@code self} among them. */
+  /** Returns the receiver, or the first argument if there is none. */
   Operand first() {
     return self.orElseGet(arguments::getFirst);
   }

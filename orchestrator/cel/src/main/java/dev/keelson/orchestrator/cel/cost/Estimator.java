@@ -21,8 +21,8 @@ import java.util.stream.Stream;
 
 /**
  * Estimates the maximum cost of an expression, assuming that every value is as large as its schema allows. It follows
- * cel-go's checker/cost of Kubernetes 1.32 even where that is odd, because the result decides which definitions are
- * accepted. Owned by one estimate.
+ * cel-go's checker/cost of Kubernetes 1.32 even where that is odd, because the result decides which CRDs are accepted.
+ * Each call uses its own instance.
  */
 public final class Estimator {
   private static final Set<CelKind> SCALARS = Set.of(CelKind.BOOL, CelKind.DOUBLE, CelKind.DURATION, CelKind.INT,
@@ -37,10 +37,10 @@ public final class Estimator {
   private final Declared root;
   private final Map<Long, Range> sizes = new HashMap<>();
 
-  /** From a variable to a value in it, by the expression that names it. */
+  /** The field path that each subexpression refers to, starting at a variable, by expression ID. */
   private final Map<Long, List<String>> paths = new HashMap<>();
 
-  /** What the variables of macros stand for; the innermost first. */
+  /** The bindings of macro variables, innermost first. */
   private final Map<String, Deque<Local>> locals = new HashMap<>();
 
   /** {@code size} is present where the path does not give it. */
@@ -52,9 +52,9 @@ public final class Estimator {
   }
 
   /**
-   * The cost of an expression.
+   * Estimates the maximum cost of an expression.
    *
-   * @param root the type of the value that it is about; its other variables have the same
+   * @param root the type of the validated value, which is assumed for all variables
    */
   public static long most(CelAbstractSyntaxTree ast, Declared root) {
     return new Estimator(ast, root).cost(ast.getExpr()).most();
@@ -84,7 +84,7 @@ public final class Estimator {
     return parts.map(this::cost).reduce(Range.NOTHING, Range::plus);
   }
 
-  /** A variable that goes over a list or a map, with the step that leads to its values in each case. */
+  /** Returns the loop variable over a list or map. {@code inList} or {@code inMap} is appended to its path. */
   private Local element(CelExpr range, String inList, String inMap) {
     boolean list = kind(range) == CelKind.LIST;
     return new Local(list || kind(range) == CelKind.MAP ? and(pathOf(range), list ? inList : inMap) : List.of(),
@@ -149,7 +149,7 @@ public final class Estimator {
     return target.plus(estimates.stream().map(Estimate::cost).reduce(Range::or).orElseThrow());
   }
 
-  /** With its arguments. */
+  /** Estimates a call including its arguments. */
   private static Estimate estimate(String overload, Call call, List<Range> costs) {
     return switch (overload) {
       case "logical_and", "logical_or" ->
@@ -205,7 +205,7 @@ public final class Estimator {
         .orElseGet(() -> SCALARS.contains(kind(expr)) ? Range.ONE : Range.UNKNOWN);
   }
 
-  /** For literals in the expression. */
+  /** Returns the size of a literal. */
   private static Optional<Range> written(CelExpr expr) {
     return switch (expr.getKind()) {
       case CONSTANT -> Optional.of(Range.exactly(length(expr.constant())));

@@ -10,13 +10,13 @@ import java.util.Set;
 
 /** The cost of functions that Kubernetes has added or charges differently (apiserver's cel/library/cost). */
 final class KubernetesCalls {
-  /** Bytes of an address. */
+  /** The size of an IP address in bytes. */
   private static final Range ADDRESS = new Range(4, 16);
 
-  /** Characters of the longest pattern behind a named format. */
+  /** The length of the longest pattern behind a named format. */
   private static final long FORMAT_MAX = 128;
 
-  /** A selector makes a list of what it requires, and for each requirement, of two characters at least, two objects. */
+  /** The cost per character of a selector: a requirement has at least two characters and allocates two objects. */
   private static final double REQUIREMENT = (Units.NEW_LIST + Units.NEW_STRUCT) / 2.0;
 
   /** Types whose values are compared in constant time, although their size is unknown. */
@@ -25,7 +25,7 @@ final class KubernetesCalls {
 
   private KubernetesCalls() {}
 
-  /** Empty when it is not one of these. */
+  /** Estimates a call; empty for other functions. */
   static Optional<Estimate> of(Call call) {
     return Optional.ofNullable(switch (call.function()) {
       case "check" -> Estimate.of(Range.exactly(Units.AUTHORIZATION));
@@ -63,7 +63,7 @@ final class KubernetesCalls {
     return SMALL.contains(type) && type.equals(call.argument(1).type().name());
   }
 
-  /** Each character of a text against each part of a pattern; an empty text is not free. */
+  /** Estimates a regex match as text length times pattern length. An empty text is not free. */
   static Range match(Range text, Range pattern) {
     return text.plus(Range.ONE).times(CHARACTER).times(pattern.times(PATTERN));
   }
@@ -75,7 +75,7 @@ final class KubernetesCalls {
     return list.size().times(list.hasTexts() ? Range.ONE.plus(list.items().times(CHARACTER)) : Range.ONE);
   }
 
-  /** What comes of numbers and times is one, though the language does not know it. */
+  /** Estimates an aggregate. For numbers and times the result has size 1, although its CEL type is dynamic. */
   private static Estimate ofItems(Operand list) {
     return list.hasItems() && !list.hasTexts()
         ? Estimate.of(traversal(list), Range.ONE) : Estimate.of(traversal(list));
@@ -88,7 +88,7 @@ final class KubernetesCalls {
             .map(CelConstant::int64Value).orElseGet(() -> call.first().size().most());
   }
 
-  /** Of what is given as text. */
+  /** Returns the cost of parsing the argument if it is a string. */
   private static Range parsed(Call call) {
     return call.argument(0).type().name().equals("string") ? call.size(0).times(CHARACTER) : Range.NOTHING;
   }

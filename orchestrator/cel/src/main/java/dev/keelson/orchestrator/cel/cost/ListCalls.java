@@ -11,7 +11,7 @@ final class ListCalls {
 
   private ListCalls() {}
 
-  /** Empty when it is not one of these. */
+  /** Estimates a call; empty for other functions. */
   static Optional<Estimate> of(Call call) {
     return Optional.ofNullable(switch (call.function()) {
       case "lists.range" -> copy(literal(call, 0).map(Range::exactly).orElse(Range.UNKNOWN));

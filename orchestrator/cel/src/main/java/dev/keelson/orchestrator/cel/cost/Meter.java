@@ -12,11 +12,11 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Counts the cost of an evaluation, and aborts it above the limit (cel-go's interpreter/runtimecost). Owned by one
- * evaluation.
+ * Counts the cost of an evaluation, and aborts it above the limit (cel-go's interpreter/runtimecost). Only the
+ * evaluating thread uses an instance.
  */
 public final class Meter implements CelEvaluationListener {
-  /** Of one evaluation: about a tenth of a second. */
+  /** The cost limit of one evaluation: about a tenth of a second. */
   public static final long LIMIT = 1_000_000;
 
   /**
@@ -25,7 +25,7 @@ public final class Meter implements CelEvaluationListener {
    */
   private static final long VISITS_PER_UNIT = 400;
 
-  /** Of an item in a list or map that the expression has made: four million in one evaluation. */
+  /** The weight of an item in a list or map that the expression created. Allows four million per evaluation. */
   private static final long VISITS_PER_ITEM = 100;
 
   private static final ScopedValue<Meter> CURRENT = ScopedValue.newInstance();
@@ -34,7 +34,7 @@ public final class Meter implements CelEvaluationListener {
   private long cost;
   private long visits;
 
-  /** For any other type of exception, the library prints the arguments of the function, which may be huge. */
+  /** Must be a CelRuntimeException: otherwise the library prints the function's arguments, which may be huge. */
   private static final class Exceeded extends CelRuntimeException {
     private static final long serialVersionUID = 1;
 
@@ -53,7 +53,7 @@ public final class Meter implements CelEvaluationListener {
     count(1);
   }
 
-  /** Counts items that the current evaluation copies, or has made and passes on. */
+  /** Counts items that the current evaluation copies, or has created and passes on. */
   public static void handle(long items) {
     count(items * VISITS_PER_ITEM);
   }
@@ -68,7 +68,7 @@ public final class Meter implements CelEvaluationListener {
     }
   }
 
-  /** Ends the current evaluation as too expensive, in a way that {@code ||} and {@code exists} cannot forgive. */
+  /** Aborts the current evaluation as too expensive, even if {@code ||} or {@code exists} absorbs the error. */
   public static void abort() {
     var meter = CURRENT.get();
     meter.cost = Math.max(meter.cost, LIMIT + 1);
@@ -79,7 +79,7 @@ public final class Meter implements CelEvaluationListener {
     return Math.max(cost, visits / VISITS_PER_UNIT);
   }
 
-  /** Whether the evaluation was ended. Its result, if it has one, means nothing: the language forgives some errors. */
+  /** Whether the limit was exceeded. Any result is then meaningless, because CEL absorbs some errors. */
   public boolean isExceeded() {
     return cost() > LIMIT;
   }
@@ -102,7 +102,7 @@ public final class Meter implements CelEvaluationListener {
     }
   }
 
-  /** {@code self.spec.size} is counted in one step. */
+  /** Counts a whole chain such as {@code self.spec.size}, which the library reports as one step. */
   private static long steps(CelExpr expr) {
     long steps = 1;
     for (var each = expr; each.getKind() == CelExpr.ExprKind.Kind.SELECT; each = each.select().operand()) {
@@ -139,14 +139,14 @@ public final class Meter implements CelEvaluationListener {
     };
   }
 
-  /** {@code self} is the first one. */
+  /** Returns the value of an argument. The receiver, if any, has index 0. */
   private @Nullable Object argument(CelExpr.CelCall call, int index) {
     int own = call.target().isPresent() ? index - 1 : index;
     var expr = own < 0 ? call.target().orElseThrow() : own < call.args().size() ? call.args().get(own) : null;
     return expr == null ? null : values.get(expr.id());
   }
 
-  /** Each item is compared with each. */
+  /** Returns the cost of comparing all pairs of items. */
   private long pairs(CelExpr.CelCall call) {
     return LongMath.saturatedMultiply(size(argument(call, 0)), size(argument(call, 1)));
   }

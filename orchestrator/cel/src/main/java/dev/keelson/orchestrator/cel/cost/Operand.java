@@ -8,8 +8,8 @@ import java.util.Optional;
 /**
  * An argument of a function call.
  *
- * @param items the size of each item, where it is a list or a map
- * @param literal if it stands in the expression
+ * @param items the size of each item, if the argument is a list or a map
+ * @param literal the value, if the argument is a literal
  */
 record Operand(CelType type, Range size, Range items, Optional<CelConstant> literal) {
   boolean hasItems() {

@@ -21,12 +21,12 @@ record Range(long least, long most) {
         LongMath.saturatedMultiply(least, other.least), LongMath.saturatedMultiply(most, other.most));
   }
 
-  /** Rounded up. */
+  /** Multiplies and rounds up. */
   Range times(double factor) {
     return new Range((long) Math.ceil(least * factor), (long) Math.ceil(most * factor));
   }
 
-  /** Either the one or the other. */
+  /** Returns the smallest range that covers both. */
   Range or(Range other) {
     return new Range(Math.min(least, other.least), Math.max(most, other.most));
   }

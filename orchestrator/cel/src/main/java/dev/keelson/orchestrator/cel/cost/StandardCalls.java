@@ -10,7 +10,9 @@ final class StandardCalls {
 
   private StandardCalls() {}
 
-  /** @param overload which of the functions of one name */
+  /**
+   * @param overload the ID of the overload
+   */
   static Estimate of(String overload, Call call) {
     return switch (overload) {
       case "string_to_bytes" -> Estimate.of(call.size(0).times(CHARACTER),
@@ -38,7 +40,7 @@ final class StandardCalls {
     };
   }
 
-  /** Each item is compared with each. */
+  /** Returns the cost of comparing all pairs of items. */
   private static Range pairs(Call call) {
     return call.size(0).times(call.size(1));
   }

@@ -6,7 +6,7 @@ import com.google.common.math.LongMath;
 final class Texts {
   private Texts() {}
 
-  /** All items and the separators between them. */
+  /** Returns the total length of the items and separators. */
   static Range joined(Call call) {
     var list = call.first();
     var size = list.hasItems() ? list.size().times(list.items()) : Range.NOTHING;
@@ -23,7 +23,7 @@ final class Texts {
         replaced(text.most(), old.least(), replacement.most(), replacement.most() <= old.least()));
   }
 
-  /** Between all characters if nothing is to be replaced; as often as it fits in if that changes the length. */
+  /** Returns the length after replacing. An empty {@code old} matches between all characters. */
   private static long replaced(long text, long old, long replacement, boolean same) {
     if (old == 0) {
       return LongMath.saturatedAdd(

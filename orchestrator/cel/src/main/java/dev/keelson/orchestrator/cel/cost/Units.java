@@ -6,13 +6,13 @@ final class Units {
   static final long NEW_MAP = 30;
   static final long NEW_STRUCT = 40;
 
-  /** For a character that is read. */
+  /** The cost of reading a character. */
   static final double CHARACTER = 0.1;
 
-  /** For a character of a regular expression, at each character that it is held against. */
+  /** The cost factor per character of a regular expression. */
   static final double PATTERN = 0.25;
 
-  /** For a question to the authorizers: two in an expression are all right. */
+  /** The cost of an authorization check: the limit allows two per expression. */
   static final long AUTHORIZATION = 350_000;
 
   private Units() {}

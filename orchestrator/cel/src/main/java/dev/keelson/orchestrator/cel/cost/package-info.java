@@ -3,7 +3,7 @@
  * Kubernetes, so that both accept the same rules.
  *
  * <p>Enter at {@link dev.keelson.orchestrator.cel.cost.Estimator} and {@link dev.keelson.orchestrator.cel.cost.Meter}.
- * Both belong to the thread that checks or evaluates an expression.
+ * Both run on the thread that checks or evaluates an expression.
  *
  * <p>Must not know: what expressions are used for.
  */

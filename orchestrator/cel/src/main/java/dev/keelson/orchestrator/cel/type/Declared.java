@@ -15,14 +15,14 @@ import java.util.function.BiConsumer;
 /**
  * The type of a value (apiserver's DeclType).
  *
- * @param most characters, items or members that it can have; 0 where that is no question
- * @param least bytes that it takes in JSON
- * @param fields of an object, by the names that expressions use
- * @param item of a list or a map
+ * @param most the maximum number of characters, items or entries; 0 if not applicable
+ * @param least the minimum size in JSON, in bytes
+ * @param fields the fields of an object, by the names that expressions use
+ * @param item the element type of a list or map
  */
 public record Declared(
     CelType type, long most, long least, Map<String, Declared> fields, Optional<Declared> item) {
-  /** Nothing is known. */
+  /** The dynamic type. */
   public static final Declared ANY = simple(SimpleType.DYN, 0, 1);
 
   public static final Declared TEXT = simple(SimpleType.STRING, 0, 2);
@@ -38,12 +38,12 @@ public record Declared(
     return new Declared(type, most, least, Map.of(), Optional.empty());
   }
 
-  /** What an expression makes. */
+  /** Returns a type without size limits, such as the result type of an expression. */
   public static Declared of(CelType type) {
     return simple(type, 0, 1);
   }
 
-  /** A type of which expressions know only functions. */
+  /** Returns a type that expressions can use only through functions. */
   public static Declared opaque(String name) {
     return simple(OpaqueType.create(name), 0, 1);
   }
@@ -52,15 +52,15 @@ public record Declared(
     return new Declared(ListType.create(item.type()), most, 2, Map.of(), Optional.of(item));
   }
 
-  /** By texts. */
+  /** Returns a map type with string keys. */
   public static Declared map(Declared item, long most) {
     return new Declared(MapType.create(SimpleType.STRING, item.type()), most, 2, Map.of(), Optional.of(item));
   }
 
   /**
-   * An object with known fields.
+   * Returns an object type.
    *
-   * @param name must be another one for each object in an expression
+   * @param name must be unique among the object types of an expression
    */
   public static Declared object(String name, Map<String, Declared> fields, long least) {
     ImmutableMap<String, CelType> types = fields.entrySet().stream()
@@ -69,7 +69,7 @@ public record Declared(
     return new Declared(type, 0, least, fields, Optional.empty());
   }
 
-  /** The same, if it is there. */
+  /** Returns the optional of this type. */
   public Declared optional() {
     return simple(OptionalType.create(type), 0, 1);
   }

@@ -22,7 +22,7 @@ public final class Identifiers {
         .replace("/", "__slash__");
   }
 
-  /** Empty when expressions cannot name such a property. */
+  /** Returns the escaped name; empty if expressions cannot refer to the property. */
   static Optional<String> expressible(String name) {
     return EXPRESSIBLE.matcher(name).matches() ? Optional.of(escaped(name)) : Optional.empty();
   }

@@ -14,7 +14,7 @@ import java.util.OptionalLong;
  * without a type.
  */
 public final class SchemaTypes {
-  /** Bytes of the largest request: no value is larger. */
+  /** The maximum request size in bytes, which bounds every value. */
   public static final long REQUEST_MAX = 3 * 1024 * 1024;
 
   private static final long TEXT_MAX = REQUEST_MAX - 2;
@@ -24,10 +24,10 @@ public final class SchemaTypes {
   private SchemaTypes() {}
 
   /**
-   * The type of a value.
+   * Returns the type for a schema.
    *
-   * @param name for an object; those in it are named after it
-   * @param whole whether it is an object of the API, with kind and metadata
+   * @param name the name of an object type, and the prefix for nested types
+   * @param whole whether the value is an API object, with kind and metadata
    */
   public static Optional<Declared> of(String name, JSONSchemaProps schema, boolean whole) {
     if (schema.xKubernetesIntOrString()) {
@@ -72,7 +72,7 @@ public final class SchemaTypes {
     return Declared.object(name, Map.copyOf(fields), least);
   }
 
-  /** Rules of a whole object may always use its kind and its name; what else its metadata has they do not see. */
+  /** Adds apiVersion, kind and the name, which rules on an API object can always use. Other metadata is hidden. */
   private static JSONSchemaProps withMetadata(JSONSchemaProps schema) {
     if (schema.properties().getOrZero("metadata").properties().containsKey("generateName")) {
       return schema;

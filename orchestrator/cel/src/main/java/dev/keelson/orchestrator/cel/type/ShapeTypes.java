@@ -10,14 +10,14 @@ import dev.keelson.orchestrator.schema.StructShape;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Derives CEL types from the schema of built-in kinds. Owned by one use. */
+/** Derives CEL types from the schema of built-in kinds. Only the thread that creates an instance uses it. */
 public final class ShapeTypes {
   private final Map<StructShape, Declared> known = new HashMap<>();
 
   /**
-   * The type of a value.
+   * Returns the type for a shape.
    *
-   * @param name for an object; those in it are named after it
+   * @param name the name of an object type, and the prefix for nested types
    */
   public Declared of(String name, Shape shape) {
     return switch (shape) {
@@ -37,7 +37,7 @@ public final class ShapeTypes {
     };
   }
 
-  /** Of a struct that contains itself nothing is known the second time. */
+  /** Converts a struct. A recursive reference gets the dynamic type. */
   private Declared struct(String name, StructShape struct) {
     var there = known.putIfAbsent(struct, Declared.ANY);
     if (there != null) {

@@ -1,8 +1,8 @@
 /**
  * The types and maximum sizes of values in expressions, derived from schemas.
  *
- * <p>Enter at {@link dev.keelson.orchestrator.cel.type.SchemaTypes}. The thread that compiles an expression owns
- * everything.
+ * <p>Enter at {@link dev.keelson.orchestrator.cel.type.SchemaTypes}. The code runs on the thread that compiles an
+ * expression.
  *
  * <p>Must not know: how expressions are evaluated.
  */

@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** The rows of {@code enumerations.tsv}: the fields and lists whose type is marked {@code +enum}. */
+/** Builds {@code enumerations.tsv} from the fields whose type is marked {@code +enum}. Runs on the main thread. */
 final class EnumerationTable {
   static final String HEADER = "# group/version\ttype\tfield\tvalues, each followed by a comma\n";
 
@@ -28,7 +28,7 @@ final class EnumerationTable {
     return List.copyOf(table.rows);
   }
 
-  /** The part is the struct itself, or is embedded in it. */
+  /** Adds the fields of {@code part}, which is the struct itself or is embedded in it. */
   private void addFields(Declared struct, Declared part) {
     for (var field : part.type().fields()) {
       if (field.type().startsWith("map[")

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** The program behind {@code ./dev schema}. */
+/** Generates the schema tables from Kubernetes' Go source, for {@code ./dev schema}. Runs on the main thread. */
 public final class GenerateTables {
   static final String SETTINGS = "src/main/schema";
   static final String RESOURCES = "src/main/resources/dev/keelson/orchestrator/schema";

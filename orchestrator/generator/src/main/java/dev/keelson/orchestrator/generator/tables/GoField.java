@@ -22,7 +22,7 @@ record GoField(Line line, String name, String type, String tags, List<String> ma
     return tag("json").stream().findFirst().filter(json -> !json.isEmpty()).orElse(name.isEmpty() ? INLINE : name);
   }
 
-  /** As the tables abbreviate it. */
+  /** Returns "oz" for omitzero, "oe" for omitempty, or an empty string. */
   String omission() {
     return tag("json").contains("omitzero") ? "oz" : tag("json").contains("omitempty") ? "oe" : "";
   }

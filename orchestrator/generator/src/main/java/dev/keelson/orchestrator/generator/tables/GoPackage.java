@@ -11,14 +11,14 @@ import java.util.regex.Pattern;
 
 /** The types and string constants of a Go package, by name and in the order of the source. */
 record GoPackage(Map<String, GoType> types, Map<String, Constant> constants) {
-  /** The types in other files, such as Time, have their own encodings. */
+  /** The files to parse. The types in other files, such as Time, have their own encodings. */
   private static final Pattern TYPE_FILES =
       Pattern.compile("(?!.*_(test|generated)\\.go)(.*types.*|group_version)\\.go");
 
-  /** The value is a Go expression. */
+  /** A constant, whose value is a Go expression. */
   record Constant(Line line, String type, String value) {}
 
-  /** Several directories are read as one package. */
+  /** Reads several directories as one package. */
   static GoPackage read(List<Path> directories) throws IOException {
     var result = new GoPackage(new LinkedHashMap<>(), new LinkedHashMap<>());
     for (var directory : directories) {

@@ -7,7 +7,10 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Reads the declarations of one Go file. It relies on gofmt's layout, and fails on a type that it cannot read. */
+/**
+ * Reads the declarations of one Go file. It relies on gofmt's layout, and fails on a type that it cannot read. Only the
+ * main thread uses it.
+ */
 final class GoParser {
   private static final String TYPE = "(?:\\*|\\[]|map\\[[\\w.]+])*(?:interface\\{}|[\\w.]+)";
   private static final String COMMENT = "\\s*(?://.*)?";

@@ -16,7 +16,7 @@ record GoType(Line line, String name, String definition, List<String> markers, L
     return definition.equals(STRUCT);
   }
 
-  /** The named types that it is made of. */
+  /** Returns the named types that this type refers to. */
   Stream<String> references() {
     return (isStruct() ? fields.stream().map(GoField::type) : Stream.of(definition)).map(GoType::element);
   }

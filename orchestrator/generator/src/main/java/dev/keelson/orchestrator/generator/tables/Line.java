@@ -10,7 +10,7 @@ import java.util.List;
 
 /** A line of an input file, without trailing white space. */
 record Line(Path file, int number, String text) {
-  /** Ignores a byte order mark and carriage returns. */
+  /** Reads a file, ignoring a byte order mark and carriage returns. */
   static List<Line> readAll(Path file) throws IOException {
     try {
       var lines = new ArrayList<Line>();
@@ -24,7 +24,7 @@ record Line(Path file, int number, String text) {
     }
   }
 
-  /** Without blank lines and {@code #} comments. */
+  /** Reads a file without its blank lines and {@code #} comments. */
   static List<Line> readSettings(Path file) throws IOException {
     return readAll(file).stream().filter(line -> !line.text.matches("\\s*(#.*)?")).toList();
   }

@@ -7,7 +7,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** What the tables leave out on purpose, from {@code overrides.txt}. That file explains its lines. */
+/**
+ * The fields and values that {@code overrides.txt} excludes from the tables. That file explains its syntax. Only the
+ * main thread uses it.
+ */
 final class Overrides {
   static final String FILE = "overrides.txt";
 

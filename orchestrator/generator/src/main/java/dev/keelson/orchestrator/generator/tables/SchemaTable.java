@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** The rows of {@code kube-schema.tsv}. */
+/** Builds the rows of {@code kube-schema.tsv}, on the main thread. */
 final class SchemaTable {
   static final String HEADER = """
       # group/version\ttype\tjsonName\tprotobuf number\twire\trepeated\tGo type\tomitempty (oe), omitzero (oz)\tmarkers
@@ -17,7 +17,7 @@ final class SchemaTable {
 
   private static final String KIND = "k8s:deepcopy-gen:interfaces=k8s.io/apimachinery/pkg/runtime.Object";
   private static final Pattern REFERENCE = Pattern.compile("default=ref\\((.*)\\)");
-  /** What the model can parse. */
+  /** The default values that the model can parse. */
   private static final Pattern DEFAULT = Pattern.compile("default=(\"[^\"\\\\;\t]*\"|true|false|-?\\d{1,9})");
 
   private final Selection selection;
@@ -61,7 +61,7 @@ final class SchemaTable {
     }
   }
 
-  /** The model takes an unknown type for a struct without fields, and would silently drop its content. */
+  /** Rejects an unknown type, which the model would treat as an empty struct and silently drop. */
   private void requireKnown(String type, Group group, Line line) {
     var name = GoType.element(type);
     if (!selection.builtIn().contains(name) && selection.find(name, group).isEmpty()) {

@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The packages that {@code packages.txt} selects. That file explains its lines.
+ * The packages that {@code packages.txt} selects. That file explains its syntax.
  *
  * @param imports the groups that the name of an import can mean
  * @param builtIn the types that the model knows without a table
@@ -23,7 +23,7 @@ record Selection(List<Group> served, List<Group> unserved, Map<String, List<Stri
   /**
    * The selected types of a package.
    *
-   * @param name as in the tables: {@code core/v1}
+   * @param name the name in the tables, such as {@code core/v1}
    */
   record Group(String name, GoPackage source, List<GoType> types) {}
 

@@ -28,7 +28,7 @@ final class UnservedTable {
     return rows;
   }
 
-  /** Views have only signed integers of a fixed size. */
+  /** Maps a type to one that views support. They have only signed integers of a fixed size. */
   private static String viewed(String type, GoType user, Group group) {
     var element = GoType.element(type);
     return type.substring(0, type.length() - element.length())

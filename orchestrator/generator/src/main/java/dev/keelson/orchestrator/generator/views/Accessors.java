@@ -7,7 +7,7 @@ import dev.keelson.orchestrator.generator.views.FieldType.Scalar;
 import dev.keelson.orchestrator.generator.views.FieldType.Struct;
 import java.util.Locale;
 
-/** Writes the methods of one field of a view. The model's {@code View} describes them. */
+/** Writes the methods of one field of a view (see the model's {@code View}). Each call uses its own instance. */
 final class Accessors {
   private final Types types;
   private final TypeName owner;
@@ -100,7 +100,7 @@ final class Accessors {
     setter("", "Collection" + item, "ListView.write(value, " + type + ")");
   }
 
-  /** For messages and copies, which need the value as it is written. */
+  /** Adds accessors for the unparsed text, which messages and copies need. */
   private void text() {
     method("String", JavaNames.method(field.json()) + "Text", node + ".asText(\"\")");
     setter("Text", "String", "ValueType.STRING.write(value)");

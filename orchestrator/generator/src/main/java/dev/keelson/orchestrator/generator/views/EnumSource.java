@@ -2,7 +2,7 @@ package dev.keelson.orchestrator.generator.views;
 
 import java.util.Collection;
 
-/** Writes the enum for a text with a fixed set of values. */
+/** Writes the enum for a string type with a fixed set of values. */
 final class EnumSource {
   private EnumSource() {}
 

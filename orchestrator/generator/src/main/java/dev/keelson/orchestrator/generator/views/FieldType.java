@@ -2,7 +2,7 @@ package dev.keelson.orchestrator.generator.views;
 
 /** The type of a field, with Go's aliases resolved. */
 sealed interface FieldType {
-  /** Named as the constants of the model's {@code ValueType}. */
+  /** The scalar types, named like the constants of the model's {@code ValueType}. */
   enum Scalar implements FieldType {
     STRING("String"),
     BOOLEAN("Boolean"),
@@ -31,7 +31,7 @@ sealed interface FieldType {
 
   record MapOf(FieldType values) implements FieldType {}
 
-  /** As a type argument in the code of {@code user}. */
+  /** Returns the Java type as a type argument in the code of {@code user}. */
   default String boxed(TypeName user) {
     return switch (this) {
       case Scalar scalar -> scalar.javaType;

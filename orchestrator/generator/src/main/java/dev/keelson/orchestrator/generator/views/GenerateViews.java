@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The step of the model's build that writes the views, and the cursors for validation. */
+/** Generates the views, and the cursors for validation, as a step of the model's build. Runs on the main thread. */
 public final class GenerateViews {
   private GenerateViews() {}
 

@@ -6,7 +6,10 @@ import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.Set;
 
-/** A directory of generated sources. Unchanged files keep their times, so that Maven does not compile them again. */
+/**
+ * A directory of generated sources. Unchanged files keep their times, so that Maven does not compile them again. Only
+ * the main thread uses it.
+ */
 final class SourceTree {
   private static final String HEADER = "// Generated from the schema tables. Do not edit.\n";
 

@@ -17,12 +17,12 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** The structs and enumerations in the tables, whose headers explain the columns. */
+/** The structs and enumerations in the tables, whose headers explain the columns. Not changed after construction. */
 final class Types {
   static final TypeName OBJECT_META = new TypeName("meta/v1", "ObjectMeta");
 
   private static final String INLINE = "<inline>";
-  /** The packages that others import, under varying names. The first that has a type is meant. */
+  /** The packages that others import, under varying names. A type is looked up in this order. */
   private static final List<String> IMPORTED = List.of("core/v1", "meta/v1", "authentication/v1");
 
   private record Row(String json, String goType, boolean omitEmpty) {}
@@ -63,7 +63,7 @@ final class Types {
     }
   }
 
-  /** Without the lists of kinds, which only generic code reads, and without versions that have a successor. */
+  /** Returns the structs that get views: no list kinds, which only generic code reads, and no superseded versions. */
   List<TypeName> structs() {
     return structs.keySet().stream()
         .filter(name -> !(kinds.contains(name) && name.name().endsWith("List") && has(name, "items")))
@@ -101,7 +101,7 @@ final class Types {
     return enumerations;
   }
 
-  /** With those of embedded structs, as in JSON. */
+  /** Returns a struct's fields, with embedded structs flattened as in JSON. */
   List<Field> fields(TypeName struct) {
     var fields = new ArrayList<Field>();
     for (var row : rows(struct)) {

@@ -78,7 +78,7 @@ final class ViewSource {
         .map(Accessors::constant).collect(Collectors.joining(", "));
   }
 
-  /** Go never omits what is a struct to it. */
+  /** Whether omitempty applies. Go never omits a value that it represents as a struct. */
   private static boolean hasEmptyValue(Field field) {
     return switch (field.type()) {
       case Struct _ -> false;
