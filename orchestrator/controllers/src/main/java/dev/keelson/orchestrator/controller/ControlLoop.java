@@ -51,7 +51,7 @@ public final class ControlLoop implements AutoCloseable {
     metrics.follow(queue);
   }
 
-  /** Starts; the first key is worked on when all that the controller watches is known, or its patience has ended. */
+  /** Starts the loop. The workers begin when the informers have synced or the controller's sync timeout expires. */
   public static ControlLoop start(
       Controller controller, Informers informers, InstantSource clock, WorkMetrics metrics) {
     var loop = new ControlLoop(controller, clock, metrics.queue(controller.name()));
@@ -63,7 +63,7 @@ public final class ControlLoop implements AutoCloseable {
     return loop;
   }
 
-  /** How many keys wait for a worker. */
+  /** Returns the number of queued keys. */
   public int depth() {
     return queue.depth();
   }
@@ -80,7 +80,7 @@ public final class ControlLoop implements AutoCloseable {
       @Override
       public void on(ResourceType type, Function<ObjectNode, Stream<ObjectKey>> keys) {
         on(type, (before, after) -> {
-          // Some twenty of these run for each change of a pod, and nearly all find no key.
+          // Some twenty such listeners run for each change of a pod, and nearly all find no key.
           var woken = new LinkedHashSet<ObjectKey>();
           Consumer<ObjectKey> add = woken::add;
           if (before.isPresent()) {

@@ -14,11 +14,11 @@ import java.util.random.RandomGenerator;
  *
  * @param client acts as the controller's own service account
  * @param informers shared with the other controllers
- * @param threads makes an executor for each batch of requests
+ * @param threads creates an executor for each batch of requests
  */
 public record ControllerContext(ApiClient client, Informers informers, EventRecorder events, InstantSource clock,
     RandomGenerator random, Supplier<ExecutorService> threads) {
-  /** The requests of a batch are sent at the same time. */
+  /** Creates a context that sends the requests of a batch concurrently, on virtual threads. */
   public ControllerContext(
       ApiClient client, Informers informers, EventRecorder events, InstantSource clock, RandomGenerator random) {
     this(client, informers, events, clock, random, Executors::newVirtualThreadPerTaskExecutor);

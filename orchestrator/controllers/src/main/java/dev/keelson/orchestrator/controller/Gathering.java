@@ -8,9 +8,9 @@ import java.util.HashSet;
 import java.util.Set;
 
 /**
- * Delays a controller's reports while many of its objects change at once. Replacing a pod changes it six times within a
- * second, and writing each step to its ReplicaSet, Deployment and endpoints costs more than the pod itself. A few
- * objects, however often they change, are not delayed. Any thread.
+ * Delays a controller's status updates while many of its objects change at once. Replacing a pod changes it six times
+ * within a second, and writing each step to its ReplicaSet, Deployment and endpoints costs more than the pod itself. A
+ * few objects, however often they change, are not delayed. Thread-safe.
  */
 public final class Gathering {
   private static final Duration WINDOW = Duration.ofSeconds(1);
@@ -27,7 +27,7 @@ public final class Gathering {
     this.clock = clock;
   }
 
-  /** Notes a change, and wakes its key: at once, unless many change. */
+  /** Records a change and enqueues its key: at once, unless many keys are changing. */
   public void wake(Sources sources, ObjectKey key) {
     var delay = delay(key, Duration.ZERO);
     if (delay.isZero()) {
@@ -37,7 +37,7 @@ public final class Gathering {
     }
   }
 
-  /** Notes a change, and returns how long its key should wait: {@code usual}, or up to a second if that is longer. */
+  /** Records a change, and returns the delay for its key: up to a second under load, and at least {@code usual}. */
   public synchronized Duration delay(ObjectKey key, Duration usual) {
     var now = clock.instant();
     if (now.isBefore(windowStart) || !now.isBefore(windowStart.plus(WINDOW))) {

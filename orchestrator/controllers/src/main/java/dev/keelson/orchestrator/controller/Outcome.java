@@ -10,12 +10,12 @@ public sealed interface Outcome {
     return new CheckAgainAfter(delay);
   }
 
-  /** Nothing, until something wakes it. */
+  /** The key is not processed again until a watch enqueues it. */
   record Settled() implements Outcome {}
 
-  /** Time alone will change something, if nothing wakes it before. */
+  /** The key is processed again after the delay, or earlier if a watch enqueues it. */
   record CheckAgainAfter(Duration delay) implements Outcome {}
 
-  /** It did not work; later each time. */
+  /** Reconciliation failed, and is retried with exponential backoff. */
   record RetryWithBackoff(RuntimeException cause) implements Outcome {}
 }

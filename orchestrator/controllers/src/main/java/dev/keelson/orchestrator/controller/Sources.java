@@ -14,10 +14,10 @@ import java.util.stream.Stream;
 
 /** The watches that add keys to a controller's queue. */
 public interface Sources {
-  /** Any change of such an object wakes these keys: those that it names now, and those that it named before. */
+  /** Enqueues the keys of both the old and the new version whenever an object of this type changes. */
   void on(ResourceType type, Function<ObjectNode, Stream<ObjectKey>> keys);
 
-  /** As the other, for a controller that looks at what has changed; it adds keys with {@link #wake}. */
+  /** Registers a listener that compares both versions, and enqueues keys with {@link #wake}. */
   void on(ResourceType type, Listener listener);
 
   default <T extends ApiObject> void on(ObjectType<T> type, Function<? super T, Stream<ObjectKey>> keys) {
@@ -28,19 +28,19 @@ public interface Sources {
     on(ResourceType.of(type), Listener.of(type, listener));
   }
 
-  /** Such objects wake nobody any more, and are forgotten. */
+  /** Stops watching this type, and drops its cached objects. */
   void off(ResourceType type);
 
-  /** Wakes a key. */
+  /** Enqueues a key. */
   void wake(ObjectKey key);
 
-  /** Wakes a key in a while. */
+  /** Enqueues a key after a delay. */
   void wakeAfter(ObjectKey key, Duration delay);
 
   /** Adds these keys periodically, even without changes. Call it before {@link Controller#watch} returns. */
   void every(Duration period, Supplier<Stream<ObjectKey>> keys);
 
-  /** Any change of such an object wakes its own key. */
+  /** Enqueues an object's own key whenever it changes. */
   default void onEach(ResourceType type) {
     on(type, object -> Stream.of(ObjectKey.of(object)));
   }

@@ -1,8 +1,10 @@
 /**
  * The framework for controllers: their interface, the watches that trigger them, and the workers that run them.
  *
- * <p>Enter at {@link dev.keelson.orchestrator.controller.Controller}. A loop owns the queue of keys; controllers need
- * no state, since they can read everything again. Each package below this one has the controllers of related kinds.
+ * <p>Enter at {@link dev.keelson.orchestrator.controller.Controller}. Each controller has a {@code ControlLoop}, whose
+ * workers (five by default, named after the controller) reconcile the queued keys. Listeners run on the informers'
+ * threads. Controllers need no state, since they can read everything again. Each package below this one has the
+ * controllers of related kinds.
  *
  * <p>Must not know: the store, how the API server works.
  */

@@ -13,7 +13,7 @@ import dev.keelson.orchestrator.types.core.v1.Namespace;
 import dev.keelson.orchestrator.types.core.v1.ServiceAccount;
 import java.util.stream.Stream;
 
-/** Creates the service account {@code default} in every namespace. Keys are namespaces. */
+/** Creates the service account {@code default} in every namespace. Keys are namespaces. Runs on ControlLoop workers. */
 public final class DefaultAccountController implements Controller {
   private static final String DEFAULT = "default";
 

@@ -15,7 +15,7 @@ import dev.keelson.orchestrator.types.core.v1.Namespace;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** Creates the ConfigMap with the API's CA certificate in every namespace. Keys are namespaces. */
+/** Publishes the API's CA certificate in a ConfigMap in every namespace. Runs on ControlLoop workers. */
 public final class RootAuthorityController implements Controller {
   private final ApiClient client;
   private final Lister<Namespace> namespaces;
@@ -23,9 +23,9 @@ public final class RootAuthorityController implements Controller {
   private final Supplier<String> authority;
 
   /**
-   * Publishes certificates.
+   * Creates the controller.
    *
-   * @param authority those that sign the servers' own, in PEM
+   * @param authority the CA certificates of the API servers, in PEM
    */
   public RootAuthorityController(ControllerContext context, Supplier<String> authority) {
     this.client = context.client();

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 
 /**
  * Adds tokens to secrets of type {@code kubernetes.io/service-account-token}, and deletes the secrets of deleted
- * accounts.
+ * accounts. Runs on ControlLoop workers.
  */
 public final class TokenSecretController implements Controller {
   /** Signs a token that lives as long as its secret. */
@@ -31,9 +31,9 @@ public final class TokenSecretController implements Controller {
   private final TokenSigner signer;
 
   /**
-   * Writes tokens.
+   * Creates the controller.
    *
-   * @param authority by which the API is known, in PEM
+   * @param authority the CA certificates of the API servers, in PEM
    */
   public TokenSecretController(ControllerContext context, Supplier<String> authority, TokenSigner signer) {
     this.client = context.client();

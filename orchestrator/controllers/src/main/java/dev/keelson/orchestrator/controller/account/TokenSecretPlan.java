@@ -12,11 +12,10 @@ final class TokenSecretPlan {
   static final String ACCOUNT_NAME = "kubernetes.io/service-account.name";
   static final String ACCOUNT_UID = "kubernetes.io/service-account.uid";
 
-  /** What is to be done. */
   sealed interface Step {
     record Nothing() implements Step {}
 
-    /** Its account is gone, or another of the same name has come. */
+    /** The service account was deleted, or recreated with another UID. */
     record Delete() implements Step {}
 
     record Write(Secret secret) implements Step {}
@@ -33,11 +32,11 @@ final class TokenSecretPlan {
   }
 
   /**
-   * Compares a secret with its account.
+   * Compares a secret with its service account.
    *
-   * @param account as the server has it; empty when it is gone
-   * @param authority by which the API is known, in PEM
-   * @param token makes one
+   * @param account the account; empty if it was deleted
+   * @param authority the CA certificates of the API servers, in PEM
+   * @param token creates a token
    */
   static Step step(Secret secret, Optional<ServiceAccount> account, String authority, Supplier<String> token) {
     var uid = secret.annotation(ACCOUNT_UID);

@@ -1,9 +1,9 @@
 /**
  * Creates the service accounts, CA certificates and token secrets of namespaces.
  *
- * <p>Enter at the controllers. Their only state is the key that signs tokens.
+ * <p>Enter at the controllers. They run on the workers of their control loops, and keep no state.
  *
- * <p>Must not know: who verifies tokens.
+ * <p>Must not know: how tokens are verified.
  */
 @NullMarked
 package dev.keelson.orchestrator.controller.account;

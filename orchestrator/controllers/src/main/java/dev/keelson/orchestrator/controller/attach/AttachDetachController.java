@@ -36,7 +36,7 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Keeps the VolumeAttachments of each node in line with its pods. Its keys are the names of nodes. */
+/** Creates and deletes the VolumeAttachments that pods need. Keys are nodes. Runs on ControlLoop workers. */
 public final class AttachDetachController implements Controller {
   private static final Logger LOG = LoggerFactory.getLogger(AttachDetachController.class);
 
@@ -51,7 +51,7 @@ public final class AttachDetachController implements Controller {
   private final Lister<VolumeAttachment> attachments;
   private final Demands demands;
   private final Attacher attacher;
-  /** Only for nodes that have or need attachments. */
+  /** The state from the previous pass, only for nodes that have or need attachments. */
   private final Map<String, Memory> memories = new ConcurrentHashMap<>();
   /** Nodes that wait for a claim, a volume, or a detachment from another node. */
   private final Set<ObjectKey> waiting = ConcurrentHashMap.newKeySet();
@@ -122,7 +122,7 @@ public final class AttachDetachController implements Controller {
   @Override
   public Outcome reconcile(ObjectKey key) {
     var name = key.name();
-    // Before the caches are read, so that no change gets lost in between.
+    // Added before the caches are read, so that no change is lost in between.
     waiting.add(key);
     var needed = demands.on(name);
     var existing = attachments.onNode(name).stream().map(Attachment::new).filter(Attachment::isManaged)
@@ -189,7 +189,7 @@ public final class AttachDetachController implements Controller {
     }
   }
 
-  /** A request that is refused for one volume does not hold up the others. */
+  /** Executes the plan. A rejected request for one volume does not block the others. */
   private Outcome execute(ObjectKey key, Pass pass, boolean complete, Warnings warnings) {
     var failures = new ArrayList<Refusal>();
     for (var attachment : pass.plan().detach()) {

@@ -16,7 +16,7 @@ import java.util.TreeMap;
  * What to attach to one node, and what to detach from it.
  *
  * @param attached the unique names that belong in the node's {@code status.volumesAttached}
- * @param unneededSince for each attachment that no pod needs, since when
+ * @param unneededSince when each attachment was first found unneeded
  * @param deadline when the next volume will be detached by force
  */
 record AttachPlan(List<Demand> attach, List<Attachment> detach, Set<String> attached,
@@ -27,7 +27,7 @@ record AttachPlan(List<Demand> attach, List<Attachment> detach, Set<String> atta
   /**
    * Plans the next steps.
    *
-   * @param demands by the name of the attachment
+   * @param demands the needed volumes, by attachment name
    * @param before {@link #unneededSince} of the previous plan
    * @param forceOnTimeout whether a node that is not ready loses its volumes after the timeout
    */
@@ -60,7 +60,7 @@ record AttachPlan(List<Demand> attach, List<Attachment> detach, Set<String> atta
         deadlines.stream().min(Comparator.naturalOrder()));
   }
 
-  /** When a mounted volume is detached anyway. A deleted node cannot be tainted, so its timeout always applies. */
+  /** Returns when to detach by force. A deleted node cannot be tainted, so its timeout always applies. */
   private static Optional<Instant> deadline(NodeVolumes.State state, Instant since, boolean forceOnTimeout) {
     return switch (state) {
       case READY -> Optional.empty();

@@ -15,9 +15,9 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Creates VolumeAttachments, but never a second one for a volume that only one node may have. Any thread. */
+/** Creates VolumeAttachments, but never a second one for a volume that only one node may have. Thread-safe. */
 final class Attacher {
-  /** The same on all attachments of a volume, so that the server can select them. */
+  /** A label with the same value on all attachments of a volume, so that the server can select them. */
   private static final String VOLUME_LABEL = "keelson.dev/volume";
 
   private static final int LABEL_LENGTH = 44;
@@ -53,7 +53,7 @@ final class Attacher {
         && demands.volumeOf(attachment).filter(other -> other.handle().equals(volume.handle())).isPresent();
   }
 
-  /** The cache may lack an attachment that this controller or its predecessor has just created. */
+  /** Checks with the server, because the cache may lack an attachment that this or the previous leader just created. */
   private List<String> attachIfFree(CsiVolume volume, String node) {
     exclusive.lock();
     try {
@@ -89,7 +89,7 @@ final class Attacher {
     return attachment;
   }
 
-  /** Pods are named only to readers in their own namespace. */
+  /** Returns the Multi-Attach message, which does not reveal the names of pods in other namespaces. */
   private String conflict(Demand demand, List<String> holders) {
     var users = holders.stream().map(node -> demands.on(node).byAttachment().get(demand.volume().attachmentName(node)))
         .filter(Objects::nonNull).flatMap(other -> other.pods().stream()).toList();

@@ -12,7 +12,7 @@ record Attachment(VolumeAttachment object) {
     return object.name();
   }
 
-  /** Users may create attachments under other names, and delete them themselves. */
+  /** Whether this controller generated the name. Users manage attachments with other names themselves. */
   boolean isManaged() {
     return GENERATED.matcher(name()).matches();
   }

@@ -19,7 +19,7 @@ record Demand(CsiVolume volume, List<Pod> pods) {
         && !modes.contains(PersistentVolumeAccessMode.READ_ONLY_MANY);
   }
 
-  /** A message in Kubernetes' form, which has the space also before an empty suffix. */
+  /** Formats a message as Kubernetes does, with a space even before an empty suffix. */
   String message(String prefix, String suffix) {
     return prefix + " for volume \"" + volume.name() + "\" " + suffix;
   }

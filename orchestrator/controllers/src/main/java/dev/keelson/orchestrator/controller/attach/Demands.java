@@ -23,7 +23,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Finds the volumes that pods need attached, from the caches. Any thread. */
+/** Finds the volumes that pods need attached, from the caches. Thread-safe. */
 final class Demands {
   private final Lister<Pod> pods;
   private final Lister<PersistentVolumeClaim> claims;
@@ -33,7 +33,7 @@ final class Demands {
   /**
    * What the pods of one node need.
    *
-   * @param byAttachment by the name of the VolumeAttachment
+   * @param byAttachment the needed volumes, by VolumeAttachment name
    * @param complete false if a claim is missing or not bound yet
    */
   record OnNode(Map<String, Demand> byAttachment, boolean complete) {}

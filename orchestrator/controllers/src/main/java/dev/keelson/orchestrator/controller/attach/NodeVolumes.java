@@ -12,9 +12,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What a Node object says about its volumes, each by its unique name.
+ * The volume state in a Node object. Volumes are identified by their unique names.
  *
- * @param inUse what the node has mounted, or is about to mount
+ * @param inUse the volumes that the node has mounted, or is about to mount
  * @param attached {@code status.volumesAttached}, without the volumes that are not CSI's
  * @param fenced the names of the PersistentVolumes whose pods were stopped by fencing
  */
@@ -32,7 +32,7 @@ record NodeVolumes(String name, State state, boolean managed, Set<String> inUse,
         ofCsi(status.volumesAttached().stream().map(AttachedVolume::name)), FencedNodes.volumes(node));
   }
 
-  /** The machine may still run, and have mounted what it last reported. */
+  /** Returns the state of a deleted node, whose machine may still have the last reported volumes mounted. */
   static NodeVolumes deleted(String name, Set<String> lastInUse) {
     return new NodeVolumes(name, State.DELETED, false, lastInUse, Set.of(), Set.of());
   }
@@ -56,7 +56,7 @@ record NodeVolumes(String name, State state, boolean managed, Set<String> inUse,
     return uniqueName.startsWith(CsiVolume.NAME_PREFIX) && uniqueName.contains("^");
   }
 
-  /** These volumes by the names of their attachments. That works even when their PersistentVolumes are gone. */
+  /** Indexes volumes by attachment name. Works even if their PersistentVolumes are gone. */
   Map<String, String> byAttachment(Set<String> uniqueNames) {
     var found = new HashMap<String, String>();
     for (var volume : uniqueNames) {

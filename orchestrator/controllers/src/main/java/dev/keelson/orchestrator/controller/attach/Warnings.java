@@ -9,16 +9,16 @@ import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
 
-/** The warnings of one pass over a node. Those that the previous pass has recorded are not recorded again. */
+/** Records the warnings of one pass over a node, except repeats of the last pass. One worker uses an instance. */
 final class Warnings {
-  /** After so long without a result from the driver, pods get a warning. Kubernetes gives up an attempt then. */
+  /** Pods get a warning if the driver has no result after this time, which is Kubernetes' timeout for an attempt. */
   private static final Duration ATTACH_TIMEOUT = Duration.ofMinutes(2);
 
   private final EventRecorder events;
   private final Set<Warning> previous;
   private final Set<Warning> current = new HashSet<>();
 
-  /** {@code attempt} tells apart the failures that have the same message. */
+  /** {@code attempt} distinguishes failures that have the same message. */
   record Warning(String uid, String message, String attempt) {}
 
   Warnings(EventRecorder events, Set<Warning> previous) {
@@ -42,7 +42,7 @@ final class Warnings {
     cannotAttach(demand, demand.message("AttachVolume.Attach failed", ": " + cause), attempt);
   }
 
-  /** Reports the driver's error, or its silence. Returns how long until that has to be checked again. */
+  /** Reports the driver's error or timeout, and returns the delay until the next check. */
   Optional<Duration> check(Attachment attachment, Optional<Demand> demand, Instant now) {
     var error = attachment.error().message();
     var time = attachment.error().timeText();

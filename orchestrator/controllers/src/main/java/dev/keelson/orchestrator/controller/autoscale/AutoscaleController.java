@@ -11,7 +11,7 @@ import dev.keelson.orchestrator.types.autoscaling.v2.HorizontalPodAutoscaler;
 import dev.keelson.orchestrator.types.core.v1.Pod;
 import java.time.Duration;
 
-/** The controller of HorizontalPodAutoscalers. */
+/** The controller of HorizontalPodAutoscalers. Runs on ControlLoop workers. */
 public final class AutoscaleController implements Controller {
   /** kube-controller-manager's --horizontal-pod-autoscaler-sync-period. */
   private static final Duration PERIOD = Duration.ofSeconds(15);
@@ -35,7 +35,7 @@ public final class AutoscaleController implements Controller {
     return "horizontalpodautoscaler";
   }
 
-  /** Its own status does not wake it: it looks again when the period is over. */
+  /** Watches only the spec. Status changes are ignored, because every autoscaler is reconciled periodically. */
   @Override
   public void watch(Sources sources) {
     sources.on(HorizontalPodAutoscaler.TYPE, (before, after) -> {

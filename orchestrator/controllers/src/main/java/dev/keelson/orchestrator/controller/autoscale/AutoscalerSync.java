@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** One reconciliation of one autoscaler (kubernetes' reconcileAutoscaler). */
+/** One reconciliation of one autoscaler (kubernetes' reconcileAutoscaler). One controller worker uses an instance. */
 final class AutoscalerSync {
   private final ControllerContext context;
   private final Scales scales;
@@ -64,7 +64,7 @@ final class AutoscalerSync {
     }
   }
 
-  /** Empty when it cannot be known. */
+  /** Returns the desired replicas; empty if they cannot be computed. */
   private Optional<Desired> desired(ScaleTarget scale) {
     int least = autoscaler.spec().minReplicas().orElse(1);
     int most = autoscaler.spec().maxReplicas();
@@ -112,7 +112,7 @@ final class AutoscalerSync {
     return highest(readings, failures, scale, rows.size());
   }
 
-  /** The metric that wants most decides; while some are unknown, only upwards. */
+  /** Returns the reading with the most replicas. While any metric fails, only scaling up is allowed. */
   private Optional<Metrics.Reading> highest(
       List<Metrics.Reading> readings, List<Metrics.Unreadable> failures, ScaleTarget scale, int rows) {
     var highest = readings.stream().max((left, right) -> Integer.compare(left.replicas(), right.replicas()));
@@ -144,7 +144,7 @@ final class AutoscalerSync {
     return new Desired(pace.replicas(), reason);
   }
 
-  /** Within the range of the recommendations of the stabilization window. */
+  /** Clamps the current replicas to the range recommended during the stabilization windows. */
   private int stabilized(Behavior rules, int current) {
     int lowest = recommendations.lowest(key, rules.up().window(), now);
     int highest = recommendations.highest(key, rules.down().window(), now);

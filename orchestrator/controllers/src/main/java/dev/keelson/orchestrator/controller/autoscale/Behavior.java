@@ -16,15 +16,15 @@ record Behavior(Rules up, Rules down) {
   /**
    * The rules for one direction.
    *
-   * @param window how long a recommendation must last
+   * @param window the stabilization window
    * @param select which policy counts: {@code Max} for the one that allows most, {@code Min}, or {@code Disabled}
    */
   record Rules(Duration window, String select, List<Policy> policies) {}
 
-  /** So many pods, or percent of what there was, in a period. */
+  /** The allowed change per period, in pods or in percent. */
   record Policy(boolean isPercent, int value, Duration period) {}
 
-  /** What was done in a period. */
+  /** The replicas added and removed within a period. */
   interface RecentChanges {
     int added(Duration period);
 
@@ -45,7 +45,7 @@ record Behavior(Rules up, Rules down) {
         rules.selectPolicy().orElse("Max"), policies.toList());
   }
 
-  /** How many there may be now, at most. */
+  /** Returns the most replicas that the scale-up policies allow now. */
   int most(int current, RecentChanges recentChanges) {
     return limit(up, current, up.select().equals("Min") ? Math::min : Math::max, policy -> {
       int before = before(policy, current, recentChanges);
@@ -53,7 +53,7 @@ record Behavior(Rules up, Rules down) {
     }, Math::max);
   }
 
-  /** How many there have to be now, at least. */
+  /** Returns the fewest replicas that the scale-down policies allow now. */
   int least(int current, RecentChanges recentChanges) {
     return limit(down, current, down.select().equals("Min") ? Math::max : Math::min, policy -> {
       int before = before(policy, current, recentChanges);
@@ -65,7 +65,7 @@ record Behavior(Rules up, Rules down) {
     return current - recentChanges.added(policy.period()) + recentChanges.removed(policy.period());
   }
 
-  /** {@code bound}: what was done too much of before is not taken back. */
+  /** Combines the policies. {@code bound} keeps an earlier overshoot from reversing the scaling direction. */
   private static int limit(Rules rules, int current, IntBinaryOperator choice, ToIntFunction<Policy> of,
       IntBinaryOperator bound) {
     if (rules.select().equals("Disabled")) {

@@ -8,12 +8,12 @@ import java.time.Instant;
 /**
  * The measured usage of a resource by a pod.
  *
- * @param milli thousandths of the resource's unit
- * @param at the end of the time in which it was measured
- * @param window how long that was
+ * @param milli the usage in thousandths of the resource's unit
+ * @param at the end of the measurement window
+ * @param window the length of the measurement window
  */
 record Measured(long milli, Instant at, Duration window) {
-  /** When a metrics server took a sample. No codec has checked its response, so the time may have any type. */
+  /** Returns the time of a sample. The response is not validated, so the field may have any JSON type. */
   static Instant timeOf(View sample) {
     var time = sample.json().path("timestamp");
     return time.isTextual() ? Times.parse(time.textValue()) : Instant.EPOCH;

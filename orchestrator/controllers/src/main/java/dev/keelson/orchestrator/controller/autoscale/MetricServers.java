@@ -18,12 +18,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Reads custom and external metrics, which aggregated servers have: prometheus-adapter, KEDA. */
+/** Reads custom and external metrics from aggregated API servers such as prometheus-adapter and KEDA. */
 final class MetricServers {
   private static final String CUSTOM = "custom.metrics.k8s.io";
   private static final String EXTERNAL = "external.metrics.k8s.io";
 
-  /** The best one first. */
+  /** The supported versions, in order of preference. */
   private static final List<String> CUSTOM_VERSIONS = List.of("v1beta2", "v1beta1");
 
   private static final long USUAL_WINDOW_SECONDS = 60;
@@ -35,9 +35,9 @@ final class MetricServers {
   }
 
   /**
-   * A metric of pods, by their name.
+   * Returns a metric by pod name.
    *
-   * @param pods their selector
+   * @param pods the label selector of the pods
    */
   Map<String, Measured> ofPods(String namespace, String pods, MetricIdentifier metric) {
     var items = custom(metric, "/namespaces/" + namespace + "/pods/*/" + encode(metric.name())
@@ -49,9 +49,9 @@ final class MetricServers {
   }
 
   /**
-   * A metric of one object, in thousandths.
+   * Returns a metric of one object, in thousandths.
    *
-   * @param object as in paths: {@code services/web}; empty for the namespace itself
+   * @param object the path segment, such as {@code services/web}; empty for the namespace itself
    */
   long ofObject(String namespace, String object, MetricIdentifier metric) {
     var place = "/namespaces/" + namespace + "/" + (object.isEmpty() ? "metrics" : object) + "/"
@@ -60,7 +60,7 @@ final class MetricServers {
     return value(custom(metric, place + (more.isEmpty() ? "" : "?" + more.substring(1))).getFirst());
   }
 
-  /** The sum of an external metric over all its series, in thousandths. */
+  /** Returns the sum of an external metric over all its series, in thousandths. */
   long external(String namespace, MetricIdentifier metric) {
     var path = "/apis/" + EXTERNAL + "/v1beta1/namespaces/" + namespace + "/" + encode(metric.name())
         + "?labelSelector=" + encode(LabelSelector.of(metric.selector()).toString());
@@ -71,7 +71,7 @@ final class MetricServers {
     return items("/apis/" + CUSTOM + "/" + version() + place, metric, "custom");
   }
 
-  /** Adapters serve different ones. */
+  /** Discovers the API version, which differs between adapters. */
   private String version() {
     try {
       var served = APIGroup.of(client.read("/apis/" + CUSTOM)).versions().stream()

@@ -14,7 +14,7 @@ import dev.keelson.orchestrator.value.Quantity;
 import java.math.BigDecimal;
 import java.time.InstantSource;
 
-/** The metrics in an autoscaler's {@code spec.metrics}. */
+/** Reads the metrics in an autoscaler's {@code spec.metrics}, and proposes a replica count for each. */
 final class Metrics {
   private final ResourceMetrics measured;
   private final Lister<Pod> pods;
@@ -22,10 +22,10 @@ final class Metrics {
   private final OtherMetrics others;
 
   /**
-   * What one metric says.
+   * The replica count that one metric proposes.
    *
-   * @param name for messages
-   * @param status the row of {@code status.currentMetrics}
+   * @param name the description of the metric in messages
+   * @param status the entry in {@code status.currentMetrics}
    */
   record Reading(int replicas, String name, MetricStatus status) {}
 
@@ -46,7 +46,7 @@ final class Metrics {
       return reason;
     }
 
-    /** Never null, other than a Throwable's. */
+    /** Returns the message, which is never null. */
     String text() {
       return String.valueOf(getMessage());
     }
@@ -65,9 +65,9 @@ final class Metrics {
   }
 
   /**
-   * Reads one.
+   * Reads one metric.
    *
-   * @throws Unreadable when it cannot be
+   * @throws Unreadable if it is not available
    */
   Reading read(MetricSpec metric, ScaleTarget scale, Tolerance tolerance) {
     return switch (metric.type()) {

@@ -19,10 +19,7 @@ import dev.keelson.orchestrator.value.Quantity;
 import java.time.InstantSource;
 import java.util.Optional;
 
-/**
- * Metrics other than the use of a resource: of each pod, of another object, and of systems outside of the cluster
- * (kubernetes' computeStatusForPodsMetric and those beside it).
- */
+/** Reads Pods, Object and External metrics (kubernetes' computeStatusForPodsMetric and its siblings). */
 final class OtherMetrics {
   private final MetricServers servers;
   private final ScaledKinds kinds;
@@ -100,7 +97,7 @@ final class OtherMetrics {
     return new Proposal(plan.replicas(scale.wanted(), ready(scale)), current.setValue(Metrics.quantity(value)));
   }
 
-  /** Those that bring about what is measured. */
+  /** Counts the running and ready pods, which produce the measured value. */
   private int ready(ScaleTarget scale) {
     var selected = scale.pods(pods);
     if (selected.isEmpty() && scale.wanted() != 0) {
@@ -110,7 +107,7 @@ final class OtherMetrics {
     return (int) selected.stream().filter(pod -> pod.status().phase() == PodPhase.RUNNING && Pods.isReady(pod)).count();
   }
 
-  /** Whatever name is given, an autoscaler reads only its own namespace. */
+  /** Returns the object's path segment. An autoscaler can read only its own namespace, whichever it names. */
   private String path(CrossVersionObjectReference object) {
     var apiVersion = object.hasApiVersion() ? object.apiVersion() : "v1";
     var kind = object.kind();
@@ -124,7 +121,7 @@ final class OtherMetrics {
     }
   }
 
-  /** A target in thousandths; validation refuses what is not above zero. */
+  /** Returns a target in thousandths. Validation accepts only positive targets. */
   private static long milli(Optional<Quantity> target) {
     return Math.max(1, target.map(Quantity::milliValue).orElse(1_000L));
   }

@@ -11,9 +11,9 @@ import java.util.Map;
 /**
  * Groups the pods by whether their usage is meaningful (kubernetes' groupPods).
  *
- * @param ready measured, and what they use is what they usually use
- * @param unready they start, and starting takes more processor than working
- * @param missing not measured
+ * @param ready pods with a representative measurement
+ * @param unready pods that are starting, which takes more CPU than usual
+ * @param missing pods without a measurement
  */
 record PodGroups(List<Pod> ready, List<Pod> unready, List<Pod> missing) {
   /** kube-controller-manager's --horizontal-pod-autoscaler-cpu-initialization-period. */

@@ -10,11 +10,11 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.IntBinaryOperator;
 
 /**
- * Recent recommendations and scaling events, so that a short drop in usage removes no pods, and limits on the rate are
- * kept. Each key is only used by its worker. Contains one hour of recommendations, one every fifteen seconds.
+ * Remembers an hour of recommendations and scaling events, for stabilization windows and rate limits. Thread-safe
+ * across keys, and only one controller worker at a time uses a key.
  */
 final class Recommendations {
-  /** No window of a behavior may be longer, and no period of a policy. */
+  /** The upper bound of stabilization windows and policy periods. */
   private static final Duration MEMORY = Duration.ofHours(1);
 
   private final Map<ObjectKey, Lately> byKey = new ConcurrentHashMap<>();
@@ -30,7 +30,7 @@ final class Recommendations {
     return lately;
   }
 
-  /** Remembers a recommendation. Before the first, {@code current} counts as one. */
+  /** Remembers a recommendation. A new history starts with {@code current}. */
   void desired(ObjectKey key, int replicas, int current, Instant now) {
     var requested = of(key, now).requested();
     if (requested.isEmpty()) {
@@ -39,7 +39,7 @@ final class Recommendations {
     requested.add(new Note(replicas, now));
   }
 
-  /** The highest of a window up to now. */
+  /** Returns the highest recommendation within the window. */
   int highest(ObjectKey key, Duration window, Instant now) {
     return extreme(key, window, now, Math::max);
   }
@@ -55,7 +55,7 @@ final class Recommendations {
         .reduce(last, choice);
   }
 
-  /** Remembers that so many were added, or taken away with a minus. */
+  /** Remembers a scaling event. A negative difference means that replicas were removed. */
   void change(ObjectKey key, int difference, Instant now) {
     of(key, now).changes().add(new Note(difference, now));
   }

@@ -27,9 +27,9 @@ final class ResourceMetrics {
   }
 
   /**
-   * Usage by the pod's name.
+   * Returns the usage by pod name.
    *
-   * @param container whose usage counts; empty for the whole pod
+   * @param container the container to measure; empty for the whole pod
    * @throws UsagePlan.Unknown if there are no measurements
    */
   Map<String, Measured> of(String namespace, String selector, String resource, String container) {
@@ -61,7 +61,7 @@ final class ResourceMetrics {
     return new UsagePlan.Unknown("unable to get metrics for resource " + resource + ": " + why);
   }
 
-  /** Empty when a container is not measured: half of a pod says nothing. */
+  /** Sums the usage. Empty if a container has no measurement, because a partial sum would mislead. */
   private static OptionalLong use(PodMetrics pod, String resource, String container) {
     long sum = 0;
     var found = false;
@@ -78,7 +78,7 @@ final class ResourceMetrics {
     return found ? OptionalLong.of(sum) : OptionalLong.empty();
   }
 
-  /** Go's duration, of which metrics-server writes minutes and seconds with a fraction: {@code 1m0.5s}. */
+  /** Parses a Go duration such as {@code 1m0.5s}. */
   private static Duration window(String text) {
     return GoDuration.find(text).orElse(USUAL_WINDOW);
   }

@@ -14,7 +14,7 @@ import java.util.List;
 /** An autoscaler's target, with its scale subresource. */
 record ScaleTarget(ResourceType type, ObjectKey key, Scale scale) {
   /**
-   * Reads it.
+   * Reads the target's scale from the API server.
    *
    * @throws Refusal if it does not exist
    */
@@ -37,14 +37,14 @@ record ScaleTarget(ResourceType type, ObjectKey key, Scale scale) {
     return scale.status().selector();
   }
 
-  /** The pods that it counts, of all that there are. */
+  /** Returns the pods that match the selector. */
   List<Pod> pods(Lister<Pod> all) {
     var selected = LabelSelector.parse(selector());
     return all.inNamespace(key.namespace()).stream()
         .filter(pod -> selected.matches(pod.metadata().labels())).toList();
   }
 
-  /** Writes another number, if the scale is still the one that was read. */
+  /** Updates the replica count, unless the scale has changed since it was read. */
   void write(ApiClient client, int replicas) {
     var scaled = scale.copy();
     scaled.editSpec().setReplicas(replicas);

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** The targets of all autoscalers, and which pods each of them has. Any thread. */
+/** Reads the targets of autoscalers, and remembers their selectors to detect overlaps. Thread-safe. */
 final class Scales {
   private final ScaledKinds kinds;
   private final Lister<Pod> pods;
@@ -38,7 +38,7 @@ final class Scales {
     return scale;
   }
 
-  /** Without a target, an autoscaler is in nobody's way. */
+  /** Reads the target. If it is missing, forgets its selector, so that it blocks no other autoscaler. */
   private ScaleTarget existing(ObjectKey autoscaler, HorizontalPodAutoscaler object) {
     try {
       return ScaleTarget.read(kinds, object);
@@ -50,7 +50,7 @@ final class Scales {
     }
   }
 
-  /** All autoscalers that scale any of these pods: with more than one, they would work against each other. */
+  /** Returns the autoscalers that select any of the target's pods. More than one would conflict. */
   List<ObjectKey> scaling(ScaleTarget scale) {
     var labels = scale.pods(pods).stream().map(pod -> pod.metadata().labels()).toList();
     return selectors.entrySet().stream()

@@ -5,25 +5,23 @@ import dev.keelson.orchestrator.controller.pods.Condition;
 /**
  * Limits how far a recommendation is followed at once (kubernetes' convertDesiredReplicasWithRules).
  *
- * @param replicas what is to be
- * @param limited whether a limit was in the way, and which
+ * @param replicas the replica count after limiting
+ * @param limited the ScalingLimited condition
  */
 record ScalingRate(int replicas, Condition limited) {
   private static final String TYPE = "ScalingLimited";
 
-  /** At once there may be twice as many, or so many. */
+  /** By default, one step may scale up to twice the current count, or to this many. */
   private static final int FEW = 4;
 
-  /** At the usual pace. */
+  /** Applies the default limits, for an autoscaler without {@code spec.behavior}. */
   static ScalingRate of(int wanted, int current, int least, int most) {
     return of(wanted, new Limits(least, most, 0, Math.max(2 * current, FEW)));
   }
 
   /**
-   * What is in the way.
-   *
-   * @param least what the user wants at least; and {@code most}
-   * @param slowest how few there may be at once; and {@code fastest}
+   * The bounds of the replica count: {@code least} and {@code most} are minReplicas and maxReplicas, {@code slowest}
+   * and {@code fastest} the lowest and highest count that the rate limits allow now.
    */
   record Limits(int least, int most, int slowest, int fastest) {}
 

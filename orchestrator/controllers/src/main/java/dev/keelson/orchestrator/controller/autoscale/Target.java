@@ -2,9 +2,9 @@ package dev.keelson.orchestrator.controller.autoscale;
 
 /** The target usage of a metric. */
 sealed interface Target {
-  /** A part of what they request, in percent. */
+  /** A percentage of the pods' requests. */
   record Utilization(int percent) implements Target {}
 
-  /** So much each, on average. */
+  /** An average value per pod, in thousandths. */
   record Average(long milli) implements Target {}
 }

@@ -14,7 +14,8 @@ import java.util.stream.Stream;
 
 /**
  * Computes the number of pods that leads to the target usage (kubernetes' ReplicaCalculator). Pods without measurements
- * are assumed to have the usage that changes least: the target usage when scaling down, none when scaling up.
+ * are assumed to have the usage that changes least: the target usage when scaling down, none when scaling up. One
+ * controller worker uses an instance, once.
  */
 final class UsagePlan {
   private final String resource;
@@ -25,14 +26,14 @@ final class UsagePlan {
   private final Map<String, Long> requested = new LinkedHashMap<>();
 
   /**
-   * What was computed.
+   * The proposed replica count, with the usage behind it.
    *
-   * @param percent of what was requested; 0 when that was not asked
-   * @param averageMilli what a measured pod uses
+   * @param percent the usage in percent of the requests; 0 unless the target is a utilization
+   * @param averageMilli the average usage of the measured pods
    */
   record Proposal(int replicas, int percent, long averageMilli) {}
 
-  /** The numbers say nothing; the message says why. */
+  /** No replica count can be computed from the metrics. */
   static final class Unknown extends RuntimeException {
     private static final long serialVersionUID = 1;
 
@@ -42,9 +43,7 @@ final class UsagePlan {
   }
 
   /**
-   * Prepares for one metric.
-   *
-   * @param container whose use counts; empty for all of a pod
+   * @param container the container to measure; empty for the whole pod
    */
   UsagePlan(String resource, String container, Target target, Tolerance tolerance) {
     this.resource = resource;
@@ -54,10 +53,10 @@ final class UsagePlan {
   }
 
   /**
-   * Computes.
+   * Proposes a replica count.
    *
-   * @param measured by the pod's name
-   * @throws Unknown when there is nothing to compute from
+   * @param measured the usage by pod name
+   * @throws Unknown if there are no usable measurements
    */
   Proposal propose(int current, List<Pod> pods, Map<String, Measured> measured, Instant now) {
     if (pods.isEmpty()) {
@@ -93,7 +92,7 @@ final class UsagePlan {
     return new Proposal(conservative(current, ratio, ratio()), proposal.percent(), average);
   }
 
-  /** The other direction, or none, with the unknown in it: then nothing is known well enough. */
+  /** Keeps the current count if the assumed usage reverses the direction or is within the tolerance. */
   private int conservative(int current, double before, double after) {
     if (tolerance.admits(after) || (before < 1 && after > 1) || (before > 1 && after < 1)) {
       return current;
@@ -144,7 +143,7 @@ final class UsagePlan {
     return sum;
   }
 
-  /** Containers whose use is measured, sidecars among them. */
+  /** Returns the containers whose usage is measured, including sidecars. */
   private static List<Container> running(PodSpec spec) {
     return Stream.concat(spec.containers().stream(), spec.initContainers().stream().filter(Containers::isSidecar))
         .toList();

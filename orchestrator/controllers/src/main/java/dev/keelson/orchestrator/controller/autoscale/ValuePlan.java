@@ -3,14 +3,14 @@ package dev.keelson.orchestrator.controller.autoscale;
 /**
  * Computes the number of pods from a value that they have in common, such as the length of a queue.
  *
- * @param value in thousandths, as is the target
- * @param target for all pods together, or for each
+ * @param value the measured value, in thousandths
+ * @param target the target in thousandths, either in total or per pod
  */
 record ValuePlan(long value, long target, Tolerance tolerance) {
   /**
-   * For a target that is meant for all pods together (kubernetes' getUsageRatioReplicaCount).
+   * Returns the replicas for a total target (kubernetes' getUsageRatioReplicaCount).
    *
-   * @param ready how many pods bring about the value
+   * @param ready the number of pods that produce the value
    */
   int replicas(int current, int ready) {
     double ratio = (double) value / target;
@@ -20,13 +20,13 @@ record ValuePlan(long value, long target, Tolerance tolerance) {
     return tolerance.admits(ratio) ? current : (int) Math.ceil(ratio * ready);
   }
 
-  /** For a target of each pod (kubernetes' GetExternalPerPodMetricReplicas). */
+  /** Returns the replicas for a per-pod target (kubernetes' GetExternalPerPodMetricReplicas). */
   int replicasForEach(int current) {
     double ratio = (double) value / ((double) target * current);
     return tolerance.admits(ratio) ? current : (int) Math.ceil((double) value / target);
   }
 
-  /** What each pod has of the value. */
+  /** Returns the value per pod. */
   long each(int current) {
     return current == 0 ? value : Math.ceilDiv(value, current);
   }

@@ -7,9 +7,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Ranges of addresses that no machine has. */
+/** The IP ranges from which load balancer addresses are allocated. Immutable. */
 public final class AddressPool {
-  /** Both ends belong to it, and are of one family. */
+  /** An inclusive range within one IP family. */
   private record Range(IpNumber first, IpNumber last) {
     boolean contains(IpNumber address) {
       return address.bits() == first.bits()
@@ -28,9 +28,9 @@ public final class AddressPool {
   }
 
   /**
-   * From {@code 10.0.0.200-10.0.0.250}, {@code fd00::100/120} or a single address each.
+   * Parses ranges such as {@code 10.0.0.200-10.0.0.250}, {@code fd00::100/120} or a single address.
    *
-   * @throws IllegalArgumentException when one is none of these; the message says which
+   * @throws IllegalArgumentException with the first invalid range
    */
   public static AddressPool parse(List<String> texts) {
     var ranges = new ArrayList<Range>();
@@ -71,10 +71,10 @@ public final class AddressPool {
   }
 
   /**
-   * The first that nobody has.
+   * Returns the first free address.
    *
-   * @param six whether it is to be one of IPv6
-   * @param taken as {@link IpNumber} writes them
+   * @param six whether an IPv6 address is wanted
+   * @param taken the allocated addresses, as {@link IpNumber} formats them
    */
   Optional<String> free(boolean six, Set<String> taken) {
     for (var range : ranges) {

@@ -29,12 +29,12 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Allocates addresses for services of type LoadBalancer ({@code status.loadBalancer.ingress}). */
+/** Allocates IP addresses for services of type LoadBalancer. Runs on a single ControlLoop worker. */
 public final class BalancerController implements Controller {
   /** Marks addresses that our nodes must announce, as there may be other load balancers. */
   static final String ANNOUNCED = "keelson.dev/Announced";
 
-  /** Only another service's end frees addresses. */
+  /** The retry interval after allocation fails, because only other services can free an address. */
   private static final Duration UNTIL_OTHERS_LEAVE = Duration.ofSeconds(10);
 
   private final ApiClient client;
@@ -43,10 +43,12 @@ public final class BalancerController implements Controller {
   private final InstantSource clock;
   private final AddressPool pool;
 
-  /** What each service has, as this has decided: the informer may not know it yet. There is one worker. */
+  /** The addresses allocated to each service, which the informer may not show yet. */
   private final Map<ObjectKey, List<String>> given = new HashMap<>();
 
-  /** @param pool without addresses, all services are left to another load balancer */
+  /**
+   * @param pool the addresses to allocate; if empty, all services are left to another load balancer
+   */
   public BalancerController(ControllerContext context, AddressPool pool) {
     this.client = context.client();
     this.events = context.events();
@@ -65,7 +67,7 @@ public final class BalancerController implements Controller {
     sources.onEach(Service.TYPE);
   }
 
-  /** Two workers could give one address twice. */
+  /** Uses one worker, because two could allocate the same address. */
   @Override
   public int workers() {
     return 1;
@@ -82,7 +84,7 @@ public final class BalancerController implements Controller {
     var service = found.get();
     var present = addresses(service);
     if (!present.isEmpty() && !service.status().isTrue(ANNOUNCED)) {
-      return Outcome.SETTLED; // another balancer's
+      return Outcome.SETTLED; // allocated by another load balancer
     }
     var wanted = choose(service, present, taken(key));
     if (wanted.isEmpty()) {
@@ -124,7 +126,7 @@ public final class BalancerController implements Controller {
     return taken;
   }
 
-  /** One of each family that it has: what it asks for, has already, or may have. */
+  /** Chooses an address per IP family: the requested one, else the current one, else a free one. */
   private List<String> choose(Service service, List<String> present, Set<String> taken) {
     var families = service.spec().ipFamilies();
     var known = families.isEmpty() ? List.of(IPFamily.IPV4) : families;

@@ -1,8 +1,8 @@
 /**
  * Allocates addresses for services of type LoadBalancer, from a pool on the nodes' own network.
  *
- * <p>Enter at {@link dev.keelson.orchestrator.controller.balancer.BalancerController}. The services have the state;
- * addresses allocated a moment ago are also remembered.
+ * <p>Enter at {@link dev.keelson.orchestrator.controller.balancer.BalancerController}. It runs on a single worker. The
+ * state is in the services' status; recent allocations are also kept in memory.
  *
  * <p>Must not know: how the addresses are announced. Nodes read them from the status of services.
  */

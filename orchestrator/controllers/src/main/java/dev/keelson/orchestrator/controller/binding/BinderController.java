@@ -30,9 +30,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Binds volumes and claims. Its keys are of both: a claim has a namespace, a volume has none. */
+/**
+ * Binds PersistentVolumeClaims to PersistentVolumes. A key with a namespace is a claim, one without is a volume. Runs
+ * on ControlLoop workers.
+ */
 public final class BinderController implements Controller {
-  /** A claim without a volume is checked, and reported, regularly. */
+  /** The interval at which an unbound claim is checked and reported again. */
   private static final Duration PATIENCE = Duration.ofMinutes(1);
 
   private final ApiClient client;
@@ -60,7 +63,7 @@ public final class BinderController implements Controller {
     return "persistentvolume-binder";
   }
 
-  /** A volume that is free may be what any claim waits for; so may a class. */
+  /** Watches both kinds. A free volume or a storage class enqueues all unbound claims. */
   @Override
   public void watch(Sources sources) {
     sources.onEach(PersistentVolumeClaim.TYPE);
@@ -99,7 +102,7 @@ public final class BinderController implements Controller {
         .orElse(Outcome.SETTLED);
   }
 
-  /** A CSI driver takes over the objects of the provisioner that it replaces only if they have its name too. */
+  /** Adds the migrated-to annotation, without which a CSI driver ignores the objects of the plugin it replaces. */
   private <T extends ApiObject> T migrated(ObjectType<T> type, T object, String provisionerAnnotation) {
     var driver = AzureVolumes.driverReplacing(object.annotation(provisionerAnnotation));
     if (driver.isEmpty() || driver.get().equals(object.annotation(VolumeAnnotations.MIGRATED_TO))) {
@@ -136,7 +139,7 @@ public final class BinderController implements Controller {
     return Outcome.checkAgainAfter(PATIENCE);
   }
 
-  /** For a claim that was created before there was a default class; returns whether it got one. */
+  /** Assigns the default class to a claim created before there was one, and returns whether it did. */
   private boolean assignDefaultClass(PersistentVolumeClaim claim) {
     var name = DefaultClass.among(classes.all(), VolumeAnnotations.DEFAULT_CLASS);
     if (name.isEmpty() || !VolumeClaims.wantsDefaultClass(claim) || !claim.spec().volumeName().isEmpty()) {
@@ -148,7 +151,7 @@ public final class BinderController implements Controller {
     return true;
   }
 
-  /** Only the resizer of a CSI driver changes attributes. For other volumes, nobody else would respond. */
+  /** Warns about an attributes class on a non-CSI volume, because only a CSI resizer could apply it. */
   private void reportFixedAttributes(PersistentVolumeClaim claim, PersistentVolume volume) {
     var wanted = AttributesClasses.wanted(claim);
     if (!wanted.isEmpty() && !volume.spec().hasCsi()) {
@@ -178,7 +181,7 @@ public final class BinderController implements Controller {
     VolumeAnnotations.put(asked, VolumeAnnotations.OLD_PROVISIONER, provisioner);
     VolumeAnnotations.put(asked, VolumeAnnotations.PROVISIONER, provisioner);
     if (!asked.equals(claim)) {
-      // Its change brings the claim here again.
+      // The update enqueues the claim again.
       client.update(PersistentVolumeClaim.TYPE, asked);
       return;
     }
@@ -209,13 +212,13 @@ public final class BinderController implements Controller {
           events.record(volume, EventType.WARNING, reason, message);
         }
       }
-      // Changes of the volume also wake its claim; the claim continues when both are in the cache.
+      // Changes of the volume also enqueue its claim; the claim continues when both are in the cache.
       case VolumeStep.WakeClaim _ -> { }
     }
     return Outcome.SETTLED;
   }
 
-  /** What the server has, for steps that cannot be taken back. */
+  /** Reads from the API server instead of the cache, before an irreversible step. */
   private <T extends ApiObject> Optional<T> find(ObjectType<T> type, ObjectKey key) {
     return client.find(type, key).filter(object -> !object.uid().isEmpty());
   }

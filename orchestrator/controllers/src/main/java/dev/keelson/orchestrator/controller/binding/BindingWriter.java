@@ -14,10 +14,7 @@ import dev.keelson.orchestrator.volume.VolumeAnnotations;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/**
- * Writes a binding: first the claim's name into the volume, then the volume's into the claim. Steps that are already
- * done are skipped.
- */
+/** Writes a binding: first the volume's claimRef, then the claim's volumeName. Skips completed steps. */
 final class BindingWriter {
   private final ApiClient client;
 
@@ -31,7 +28,7 @@ final class BindingWriter {
     bindClaim(claim, held);
   }
 
-  /** From here on no other claim can get it. */
+  /** Sets the volume's claimRef, after which no other claim can bind it. */
   private PersistentVolume hold(PersistentVolume volume, PersistentVolumeClaim claim) {
     var known = volume.spec().claimRef();
     if (known.uid().equals(claim.uid())) {
@@ -47,7 +44,7 @@ final class BindingWriter {
     return client.update(PersistentVolume.TYPE, held);
   }
 
-  /** The claim no longer has the volume; a name that a user wrote into it stays. */
+  /** Makes the volume available again. A claimRef that a user set keeps its name and loses only the UID. */
   void unbind(PersistentVolume volume) {
     var free = volume.copy();
     var annotations = free.editMetadata().editAnnotations();
@@ -92,7 +89,7 @@ final class BindingWriter {
     }
   }
 
-  /** A claim that is smaller than its volume makes the next node that mounts it finish the expansion. */
+  /** Returns the size before a pending expansion. Reporting it makes the next node to mount the volume finish that. */
   private static Optional<String> fileSystemSize(PersistentVolume volume) {
     var size = volume.annotation(VolumeAnnotations.PRE_RESIZE_CAPACITY);
     try {
@@ -102,7 +99,6 @@ final class BindingWriter {
     }
   }
 
-  /** Of a claim. */
   void phase(PersistentVolumeClaim claim, PersistentVolumeClaimPhase phase,
       Consumer<PersistentVolumeClaimStatus> more) {
     var changed = claim.copy();

@@ -26,9 +26,9 @@ final class ClaimPlan {
   }
 
   /**
-   * The next step.
+   * Returns the next step.
    *
-   * @param storageClass the one that the claim names, if it exists
+   * @param storageClass the class that the claim names, if it exists
    */
   static ClaimStep of(PersistentVolumeClaim claim, Collection<PersistentVolume> volumes,
       Optional<StorageClass> storageClass) {
@@ -58,7 +58,7 @@ final class ClaimPlan {
             "ClaimMisbound", "Two claims are bound to the same volume, this one is bound incorrectly");
   }
 
-  /** The user wants this volume and no other. */
+  /** Plans for a claim that names its volume. */
   private ClaimStep named() {
     var volume = volume();
     if (volume.isEmpty()) {
@@ -105,7 +105,7 @@ final class ClaimPlan {
     }
     var named = storageClass.get().provisioner();
     var provisioner = AzureVolumes.driverReplacing(named).orElse(named);
-    // Names of this kind meant plugins inside the controller, of which there are none.
+    // This prefix denotes in-tree plugins, which Keelson does not have.
     return provisioner.startsWith("kubernetes.io/")
         ? failed("no volume plugin matched name: " + provisioner) : new ClaimStep.Provision(provisioner);
   }

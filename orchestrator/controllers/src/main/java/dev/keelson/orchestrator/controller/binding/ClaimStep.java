@@ -5,18 +5,18 @@ import dev.keelson.orchestrator.types.core.v1.PersistentVolume;
 
 /** The next action for a claim. */
 sealed interface ClaimStep {
-  /** It stays without a volume, and there is nothing to report. */
+  /** The claim stays pending, without an event. */
   record Wait() implements ClaimStep {}
 
-  /** It stays without a volume, and an event tells the user why. */
+  /** The claim stays pending, and an event explains why. */
   record Report(EventType type, String reason, String message) implements ClaimStep {}
 
-  /** It belongs together with this volume; whatever is not written of that yet is to be written. */
+  /** Binds the claim to this volume, or completes a partly written binding. */
   record Bind(PersistentVolume volume) implements ClaimStep {}
 
   /** A provisioner creates its volume. */
   record Provision(String provisioner) implements ClaimStep {}
 
-  /** Its volume is gone, with all data. */
+  /** The claim has lost its volume. */
   record Lose(String reason, String message) implements ClaimStep {}
 }

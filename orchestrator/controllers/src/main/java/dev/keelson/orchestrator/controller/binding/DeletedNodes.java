@@ -14,7 +14,7 @@ import dev.keelson.orchestrator.volume.PersistentVolumes;
 import dev.keelson.orchestrator.volume.VolumeAnnotations;
 import dev.keelson.orchestrator.volume.VolumeClaims;
 
-/** The provisioner of a local volume is the agent of its node. This finishes its work when the node is deleted. */
+/** Cleans up local volumes and claims of deleted nodes, whose agents can no longer act as their provisioners. */
 record DeletedNodes(ApiClient client, Lister<Node> nodes, EventRecorder events) {
   /** Deletes a released volume that no agent is left to delete. Its data stays on the node's disk. */
   void deleteIfAbandoned(PersistentVolume volume) {
@@ -39,7 +39,7 @@ record DeletedNodes(ApiClient client, Lister<Node> nodes, EventRecorder events) 
     return true;
   }
 
-  /** The cache may not have a new node yet, so the server is asked. The binder may list nodes, but not get them. */
+  /** Confirms with the server, as the cache may lack a new node. The binder may list nodes, but not get them. */
   private boolean isDeleted(String node) {
     return nodes.get(ObjectKey.of(node)).isEmpty() && (!node.matches("[a-z0-9.-]+")
         || client.list(Node.TYPE, Selection.ofFields("metadata.name=" + node)).isEmpty());

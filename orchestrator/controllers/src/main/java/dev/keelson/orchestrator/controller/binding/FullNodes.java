@@ -13,7 +13,10 @@ import dev.keelson.orchestrator.volume.VolumeAnnotations;
 import dev.keelson.orchestrator.volume.VolumeClaims;
 import dev.keelson.orchestrator.volume.data.LocalStorage;
 
-/** Several sized claims may be scheduled into the same free space. Agents cannot hand a claim back, so this does. */
+/**
+ * Returns a claim to the scheduler if its selected node is full. Several claims may be scheduled into the same free
+ * space, and agents cannot hand a claim back.
+ */
 record FullNodes(ApiClient client, Lister<Node> nodes, Lister<StorageClass> classes, EventRecorder events) {
   /** Lets the scheduler choose again if the selected node has no room for a claim; returns whether it did. */
   boolean reschedule(PersistentVolumeClaim claim) {

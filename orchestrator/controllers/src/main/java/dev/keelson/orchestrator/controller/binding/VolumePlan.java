@@ -11,7 +11,7 @@ final class VolumePlan {
   private VolumePlan() {}
 
   /**
-   * The next step.
+   * Returns the next step.
    *
    * @param named the claim that the volume refers to, if it exists
    */
@@ -43,7 +43,7 @@ final class VolumePlan {
     return switch (volume.spec().persistentVolumeReclaimPolicy()) {
       case RECYCLE -> new VolumeStep.Fail("VolumeFailedRecycle", "No recycler plugin found for the volume!");
       case DELETE -> isProvisioned(volume) || volume.spec().hasCsi()
-          // Its provisioner, or its driver's, sees the phase and deletes it.
+          // The external provisioner sees the phase and deletes the volume.
           ? new VolumeStep.Phase(PersistentVolumePhase.RELEASED)
           : new VolumeStep.Fail("VolumeFailedDelete", "error getting deleter volume plugin for volume \""
               + volume.name() + "\": no deletable volume plugin matched");

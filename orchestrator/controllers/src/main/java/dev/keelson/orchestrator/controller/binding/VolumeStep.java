@@ -4,15 +4,15 @@ import dev.keelson.orchestrator.types.core.v1.PersistentVolumePhase;
 
 /** The next action for a volume. */
 sealed interface VolumeStep {
-  /** It is to be in this phase, and nothing else. */
+  /** Only sets the volume's phase. */
   record Phase(PersistentVolumePhase phase) implements VolumeStep {}
 
-  /** Its claim must be processed again. */
+  /** The volume's claim must be reconciled again. */
   record WakeClaim() implements VolumeStep {}
 
-  /** Its claim has another volume; it is free again. */
+  /** Unbinds the volume, because its claim is bound to another. */
   record Free() implements VolumeStep {}
 
-  /** Its claim is gone, and what was to happen then cannot be done. */
+  /** The claim was deleted, and the reclaim policy cannot be carried out. */
   record Fail(String reason, String message) implements VolumeStep {}
 }

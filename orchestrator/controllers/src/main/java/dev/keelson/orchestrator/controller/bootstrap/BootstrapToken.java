@@ -42,7 +42,7 @@ record BootstrapToken(Secret secret) {
     return data("token-secret");
   }
 
-  /** Empty for never; one that cannot be read has ended, to be on the safe side. */
+  /** Returns the expiration; empty for never. For safety, an unparsable time counts as expired. */
   Optional<Instant> end() {
     var text = data("expiration");
     try {

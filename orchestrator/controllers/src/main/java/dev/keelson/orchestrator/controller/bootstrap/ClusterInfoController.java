@@ -14,8 +14,8 @@ import java.time.InstantSource;
 import java.util.stream.Stream;
 
 /**
- * Signs the kubeconfig in kube-public's ConfigMap {@code cluster-info} with each bootstrap token that is meant for
- * that. The ConfigMap is public, and whoever has a token can verify it (kubeadm join).
+ * Signs the kubeconfig in kube-public's ConfigMap {@code cluster-info} with each bootstrap token that allows signing.
+ * The ConfigMap is public, and any holder of a token can verify it (kubeadm join). Runs on ControlLoop workers.
  */
 public final class ClusterInfoController implements Controller {
   private static final ObjectKey INFO = new ObjectKey("kube-public", "cluster-info");

@@ -12,7 +12,7 @@ import dev.keelson.orchestrator.types.core.v1.Secret;
 import java.time.Duration;
 import java.time.InstantSource;
 
-/** Deletes expired bootstrap tokens. */
+/** Deletes expired bootstrap tokens. Runs on ControlLoop workers. */
 public final class TokenCleanerController implements Controller {
   private final ApiClient client;
   private final InstantSource clock;
@@ -46,7 +46,7 @@ public final class TokenCleanerController implements Controller {
     if (left.isPositive()) {
       return Outcome.checkAgainAfter(left);
     }
-    // Somebody may have prolonged it, which the informer has not received yet.
+    // The precondition protects a token whose expiration was extended since it was cached.
     client.delete(Secret.TYPE, key, Deletion.usual().ifUid(secret.get().uid())
         .ifVersion(secret.get().metadata().resourceVersion()));
     return Outcome.SETTLED;

@@ -32,7 +32,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Approves requests of nodes for client certificates, if the requester has permission. Denies the request of a
  * bootstrap token for the name of a node that is Ready: that certificate would give access to the Secrets of its pods.
- * Approves a node's request for its own serving certificate by {@link ServingRules}.
+ * Approves a node's request for its own serving certificate by {@link ServingRules}. Runs on ControlLoop workers.
  */
 public final class ApprovalController implements Controller {
   private static final Logger LOG = LoggerFactory.getLogger(ApprovalController.class);

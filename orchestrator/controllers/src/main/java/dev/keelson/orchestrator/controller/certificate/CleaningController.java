@@ -12,7 +12,7 @@ import dev.keelson.orchestrator.types.certificates.v1.CertificateSigningRequest;
 import java.time.Duration;
 import java.time.InstantSource;
 
-/** Deletes old certificate requests, whether they were answered or not. */
+/** Deletes old certificate requests, whether they were decided or not. Runs on ControlLoop workers. */
 public final class CleaningController implements Controller {
   private static final Duration PERIOD = Duration.ofHours(1);
 

@@ -23,17 +23,17 @@ record Request(CertificateSigningRequest object) {
     return object.status().isTrue("Failed");
   }
 
-  /** Base64 of PEM; empty while there is none. */
+  /** Returns the issued certificate as base64-encoded PEM; empty if there is none yet. */
   String certificate() {
     return object.status().certificateText();
   }
 
-  /** Empty for signers outside of the cluster. */
+  /** Returns the built-in signer; empty for an external one. */
   Optional<Signer> signer() {
     return Signer.of(object.spec().signerName());
   }
 
-  /** Throws IllegalArgumentException when it cannot be read. */
+  /** Parses the PKCS #10 request, and throws IllegalArgumentException if it is malformed. */
   SigningRequest parsed() {
     return SigningRequest.parse(Base64.getMimeDecoder().decode(object.spec().requestText()));
   }

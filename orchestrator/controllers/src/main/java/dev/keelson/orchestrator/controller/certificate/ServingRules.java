@@ -13,8 +13,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Which names a node's serving certificate may have without an administrator's approval. A node reports its own
- * addresses, and the API server's certificate has the same CA, so those of others are excluded.
+ * Decides which names a node's serving certificate may have without an administrator's approval. A node reports its own
+ * addresses, and the API server's certificate has the same CA, so addresses of other nodes and of the API are rejected.
  */
 final class ServingRules {
   private static final Pattern SERVICE_NAME = Pattern.compile("kubernetes(\\.default)?|.*\\.svc(\\..*)?");
@@ -22,9 +22,9 @@ final class ServingRules {
   private ServingRules() {}
 
   /**
-   * Why the node may not have these names; empty if it may.
+   * Returns why the node may not have these names; empty if it may.
    *
-   * @param apiAddresses of the Service {@code kubernetes}, and the virtual address of the API servers
+   * @param apiAddresses the addresses of the Service {@code kubernetes}, and the virtual address of the API servers
    */
   static Optional<String> objection(String node, ServingNames names, Lister<Node> nodes,
       Collection<InetAddress> apiAddresses) {

@@ -20,7 +20,7 @@ import java.time.InstantSource;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** Signs approved requests with the cluster's CA. */
+/** Signs approved requests with the cluster's CA. Runs on ControlLoop workers. */
 public final class SigningController implements Controller {
   private static final Duration LIFETIME_MIN = Duration.ofMinutes(10);
 
@@ -31,7 +31,9 @@ public final class SigningController implements Controller {
   private final Supplier<Identity> authority;
   private final Duration lifetimeMax;
 
-  /** @param lifetimeMax of a certificate, and how long it is valid if the request says nothing */
+  /**
+   * @param lifetimeMax the maximum and default lifetime of a certificate
+   */
   public SigningController(
       ControllerContext context, Issuer issuer, Supplier<Identity> authority, Duration lifetimeMax) {
     this.client = context.client();

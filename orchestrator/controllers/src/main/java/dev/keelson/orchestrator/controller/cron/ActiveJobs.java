@@ -16,9 +16,9 @@ import java.util.stream.Stream;
 /**
  * Updates the list of a cron job's running jobs.
  *
- * @param active references to them
- * @param lastSuccessfulTime when the latest job that succeeded did
- * @param notices what came to light
+ * @param active references to the running jobs
+ * @param lastSuccessfulTime the completion time of the latest successful job
+ * @param notices the events to record
  */
 record ActiveJobs(List<ObjectReference> active, Optional<Instant> lastSuccessfulTime, List<CronEvent> notices) {
   ActiveJobs {
@@ -64,7 +64,7 @@ record ActiveJobs(List<ObjectReference> active, Optional<Instant> lastSuccessful
     return jobs.stream().filter(job -> !Jobs.isFinished(job) && !known.contains(job.uid())).toList();
   }
 
-  /** Active jobs that are not among those there are. */
+  /** Returns the active references that match none of these jobs. */
   static List<ObjectReference> missing(CronJob cronJob, List<Job> jobs) {
     var there = jobs.stream().map(Job::uid).collect(Collectors.toSet());
     return cronJob.status().active().stream().filter(reference -> !there.contains(reference.uid())).toList();

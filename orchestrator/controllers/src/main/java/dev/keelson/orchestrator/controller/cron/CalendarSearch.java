@@ -30,7 +30,7 @@ record CalendarSearch(CronSchedule schedule, ZoneId zone) {
     return Optional.empty();
   }
 
-  /** The same time if it fits, else a later one before which none fits. */
+  /** Returns the time itself if it matches, otherwise the next candidate. */
   private ZonedDateTime advance(ZonedDateTime time) {
     if (!has(schedule.months(), time.getMonthValue())) {
       return time.toLocalDate().withDayOfMonth(1).plusMonths(1).atStartOfDay(zone);

@@ -27,7 +27,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The controller of CronJobs: creates a job at each scheduled time, and deletes old ones. */
+/** Creates a CronJob's job at each scheduled time, and deletes old jobs. Runs on ControlLoop workers. */
 public final class CronJobController implements Controller {
   private final ApiClient client;
   private final EventRecorder events;
@@ -111,7 +111,7 @@ public final class CronJobController implements Controller {
         .toList();
   }
 
-  /** Active jobs that are really gone: the cache of jobs may be behind. */
+  /** Returns the UIDs of active jobs that the API server confirms as deleted; the cache may be stale. */
   private Set<String> lost(CronJob cronJob, List<Job> children) {
     return uids(ActiveJobs.missing(cronJob, children).stream().filter(reference -> !isThere(cronJob, reference)));
   }
@@ -138,7 +138,7 @@ public final class CronJobController implements Controller {
     }
   }
 
-  /** A reference to the job for that time, made now or by a pass that could not write it down. */
+  /** Creates the job for that time, or finds it if an earlier pass created it but failed to record it. */
   private ObjectReference start(CronJob cronJob, Instant time) {
     var job = JobCreation.job(cronJob, time);
     try {
@@ -170,7 +170,7 @@ public final class CronJobController implements Controller {
     }
   }
 
-  /** A started job must not be lost because a label has changed meanwhile, so only the status has to be unchanged. */
+  /** Writes the status. Retries a conflict unless the status changed, so that a label edit loses no started job. */
   private void write(CronJob read, CronJobStatus status) {
     try {
       client.updateStatus(CronJob.TYPE, read.copy().setStatus(status));

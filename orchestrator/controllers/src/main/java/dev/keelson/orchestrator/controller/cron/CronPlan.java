@@ -16,10 +16,10 @@ import java.util.Optional;
 /**
  * Decides whether to start a job now. A function of the cron job, its jobs and the time.
  *
- * @param start the time of the timetable for which a job is created
- * @param begun the latest time of the timetable if its run has begun before, written down or not
- * @param replaced references to jobs that have to go first
- * @param again until the timetable has something
+ * @param start the scheduled time for which to create a job
+ * @param begun the latest scheduled time if its job has already started, whether the status shows that or not
+ * @param replaced the jobs to delete first
+ * @param again the delay until the next scheduled time
  */
 record CronPlan(
     Optional<Instant> start,
@@ -27,7 +27,7 @@ record CronPlan(
     List<ObjectReference> replaced,
     List<CronEvent> notices,
     Optional<Duration> again) {
-  /** Waking a little late finds the time passed; a little early would find nothing, and wait for the next. */
+  /** Added to the delay, because a pass that runs slightly early would find nothing due. */
   private static final Duration LATER = Duration.ofMillis(100);
 
   private static final DateTimeFormatter RFC_1123 =
@@ -83,7 +83,7 @@ record CronPlan(
         replaces ? activeJobs.active() : List.of(), notices, again);
   }
 
-  /** What was missed until now; with a deadline, only what is not too late. */
+  /** Finds the latest missed run, optionally only within the starting deadline. */
   private static MissedRun missedRun(CronJob cronJob, Instant now, Timetable timetable, boolean withinDeadline) {
     var since = cronJob.status().lastScheduleTime().or(cronJob.metadata()::creationTimestamp).orElse(Instant.EPOCH);
     var deadline = cronJob.spec().startingDeadlineSeconds();

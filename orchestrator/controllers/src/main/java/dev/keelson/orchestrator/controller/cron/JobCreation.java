@@ -16,7 +16,7 @@ final class JobCreation {
 
   private JobCreation() {}
 
-  /** The job for a time of the timetable. */
+  /** Builds the job for a scheduled time. */
   static Job job(CronJob cronJob, Instant time) {
     var template = cronJob.spec().jobTemplate();
     var metadata = ObjectMeta.empty()
@@ -29,12 +29,12 @@ final class JobCreation {
     return Job.create().setMetadata(metadata.omitEmpty()).setSpec(template.spec().copy());
   }
 
-  /** The name of the job for a time: the same for the same minute. */
+  /** Returns the job's name, which is derived from the scheduled minute. */
   static String jobName(CronJob cronJob, Instant time) {
     return cronJob.name() + "-" + time.getEpochSecond() / 60;
   }
 
-  /** Whether the timetable is why there is this job; people make jobs from cron jobs, too. */
+  /** Whether the job was created on schedule, and not manually from the cron job. */
   static boolean isScheduled(Job job) {
     return job.metadata().annotations().containsKey(SCHEDULED);
   }

@@ -7,9 +7,9 @@ import java.util.Optional;
 /**
  * Finds the latest scheduled time that has passed without a run.
  *
- * @param latest the last of them; empty when there is none
- * @param missed about how many there are
- * @param since what was searched from
+ * @param latest the latest missed time; empty when there is none
+ * @param missed the approximate number of missed times
+ * @param since the start of the search
  */
 record MissedRun(Optional<Instant> latest, long missed, Instant since) {
   /** Above this number, an event is recorded. */
@@ -26,7 +26,7 @@ record MissedRun(Optional<Instant> latest, long missed, Instant since) {
     }
     long stepSeconds = Math.max(Duration.between(first.get(), second.get()).toSeconds(), 1);
     long missed = Duration.between(first.get(), now).toSeconds() / stepSeconds + 1;
-    // Not all steps need be alike: from a step too early on, the timetable itself is asked.
+    // The intervals may be uneven, so search the schedule from one interval before the estimate.
     var early = first.get().plusSeconds((missed - 2) * stepSeconds);
     return new MissedRun(last(early, now, timetable), missed, since);
   }
@@ -44,7 +44,7 @@ record MissedRun(Optional<Instant> latest, long missed, Instant since) {
     return missed > MISSED_MAX;
   }
 
-  /** How long from now until the timetable has something again. */
+  /** Returns the delay until the next scheduled time. */
   Optional<Duration> untilNext(Instant now, Timetable timetable) {
     var from = latest.orElse(missed == 0 ? since : now);
     return timetable.next(from).map(next -> Duration.between(now, next));

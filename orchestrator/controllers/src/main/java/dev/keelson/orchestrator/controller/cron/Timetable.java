@@ -17,7 +17,7 @@ sealed interface Timetable {
   /** The next time after this one; empty if there is none within years, as on the 31st of February. */
   Optional<Instant> next(Instant after);
 
-  /** By the clocks of a zone. */
+  /** A cron expression in a time zone. */
   record Calendar(CronSchedule schedule, ZoneId zone) implements Timetable {
     @Override
     public Optional<Instant> next(Instant after) {
@@ -56,13 +56,13 @@ sealed interface Timetable {
     }
   }
 
-  /** {@code TZ=Asia/Tokyo 0 4 * * *}: never official, refused nowadays, but there may be old objects. */
+  /** Extracts the zone from {@code TZ=Asia/Tokyo 0 4 * * *}. Validation rejects this, but old objects may use it. */
   private static String zoneWithin(String schedule) {
     int blank = schedule.indexOf(' ');
     return schedule.contains("TZ=") && blank > 0 ? schedule.substring(schedule.indexOf('=') + 1, blank) : "";
   }
 
-  /** At least a second. Unlike Go, it takes units in upper case too, which stored cron jobs may have. */
+  /** Parses an interval of at least a second. Unlike Go, accepts upper-case units, which stored objects may have. */
   private static Duration length(String text) {
     var length = GoDuration.find(text.toLowerCase(Locale.ROOT))
         .orElseThrow(() -> new InvalidValue("failed to parse duration @every " + text)).truncatedTo(ChronoUnit.SECONDS);

@@ -13,9 +13,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Executes plans. */
+/** Creates and deletes the pods of a daemon set as the plans say. The controller's workers share one instance. */
 final class DaemonActions {
-  /** As Kubernetes' own: what takes longer is for the next pass. */
+  /** The same limit as in Kubernetes. Further changes wait for the next pass. */
   private static final int CHANGES_PER_PASS_MAX = 250;
 
   private final PodWriter pods;
@@ -25,11 +25,11 @@ final class DaemonActions {
   private final SlowStart slowStart;
 
   /**
-   * What came of it.
+   * The result of a pass.
    *
-   * @param changes how many pods were created or deleted
-   * @param failure why it was not more
-   * @param pause until failed pods may be replaced that wait
+   * @param changes the number of pods created or deleted
+   * @param failure the error that stopped the pass
+   * @param pause the delay until the next failed pod may be replaced
    */
   record Work(int changes, Optional<RuntimeException> failure, Optional<Duration> pause) {}
 

@@ -4,11 +4,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Decides which nodes need a pod and which pods to delete, regardless of their revision. A function of the {@link
- * Fleet}.
+ * Decides which nodes need a pod and which pods to delete, regardless of their revision. A function of the
+ * {@link Fleet}.
  *
- * @param creations names of nodes
- * @param ended those of {@code deletions} that have failed or succeeded, which is worth an event
+ * @param creations the names of the nodes that need a pod
+ * @param ended the deleted pods that have failed or succeeded, for which events are recorded
  */
 record DaemonPlan(List<String> creations, List<DaemonPod> deletions, List<DaemonPod> ended) {
   DaemonPlan {
@@ -66,7 +66,7 @@ record DaemonPlan(List<String> creations, List<DaemonPod> deletions, List<Daemon
       }
     }
 
-    /** Two may be there while the old one is ready and the new one is not yet available. */
+    /** Keeps two pods on a node only while the old one is ready and the new one is not yet available. */
     private void surge(List<DaemonPod> running) {
       var newer = running.stream().filter(pod -> pod.isOf(fleet.hash())).toList();
       var older = running.stream().filter(pod -> !pod.isOf(fleet.hash())).toList();
@@ -78,10 +78,7 @@ record DaemonPlan(List<String> creations, List<DaemonPod> deletions, List<Daemon
       }
     }
 
-    /**
-     * Pods that were created for a node that no longer exists, and never started; others are deleted by the pod garbage
-     * collector.
-     */
+    /** Deletes unscheduled pods whose node no longer exists. The pod garbage collector deletes scheduled ones. */
     private void lost() {
       fleet.pods().forEach((node, pods) -> {
         if (!fleet.nodes().containsKey(node)) {

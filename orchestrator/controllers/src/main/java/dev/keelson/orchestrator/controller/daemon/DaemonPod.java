@@ -12,7 +12,7 @@ import java.util.Comparator;
 record DaemonPod(Pod object) {
   static final String HASH = "controller-revision-hash";
 
-  /** Where one is enough, the first of these stays. */
+  /** Orders the pods of a node so that the one to keep comes first. */
   static final Comparator<DaemonPod> OLDEST_FIRST = comparing((DaemonPod pod) -> !pod.isScheduled())
       .thenComparing(pod -> pod.object.metadata().creationTimestamp().orElse(Instant.MAX))
       .thenComparing(DaemonPod::name);

@@ -26,7 +26,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** The controller of DaemonSets: runs one pod on each suitable node. */
+/** The controller of DaemonSets: runs one pod on each suitable node. Runs on ControlLoop workers. */
 public final class DaemonSetController implements Controller {
   private final ApiClient client;
   private final InstantSource clock;

@@ -20,7 +20,7 @@ final class DaemonSets {
     return updatesOnDelete(set) ? 0 : scaled(set.spec().updateStrategy().rollingUpdate().maxSurge(), desired);
   }
 
-  /** How many nodes may be without a pod during an update; one, if nothing else is allowed. */
+  /** How many nodes may be without a pod during an update; one if both limits are zero. */
   static int maxUnavailable(DaemonSet set, int desired) {
     int unavailable = scaled(set.spec().updateStrategy().rollingUpdate().maxUnavailable(), desired);
     return unavailable == 0 && maxSurge(set, desired) == 0 ? 1 : unavailable;

@@ -10,7 +10,7 @@ import java.util.Optional;
 final class DaemonStatus {
   private DaemonStatus() {}
 
-  /** Of a fleet; {@code observedGeneration} stays while earlier work is not seen yet. */
+  /** Computes the status. {@code observedGeneration} advances only once the cache shows earlier writes. */
   static DaemonSetStatus of(Fleet fleet, boolean caughtUp, int collisions) {
     var oldest = fleet.nodes().entrySet().stream()
         .filter(node -> node.getValue().shouldRun())
@@ -40,7 +40,7 @@ final class DaemonStatus {
         .count();
   }
 
-  /** When the next ready pod becomes available by waiting. */
+  /** Returns the delay until the next ready pod becomes available. */
   static Optional<Duration> untilAvailable(Fleet fleet) {
     return fleet.pods().values().stream().flatMap(List::stream)
         .flatMap(pod -> Pods.untilAvailable(pod.object(), fleet.set().spec().minReadySeconds(), fleet.now()).stream())

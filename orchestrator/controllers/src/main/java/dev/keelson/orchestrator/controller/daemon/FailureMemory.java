@@ -11,7 +11,7 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Counts recent failures of pods for each node, to delay further attempts on a node that rejects every pod immediately.
- * May be lost. Used only by the worker of the set's key; contains no more entries than pods that failed recently.
+ * Kept only in memory. Thread-safe across daemon sets, and only one controller worker at a time uses a set's entries.
  */
 final class FailureMemory {
   private static final Backoff BACKOFF = new Backoff(Duration.ofSeconds(1), Duration.ofMinutes(15));
@@ -42,7 +42,6 @@ final class FailureMemory {
     return Duration.ZERO;
   }
 
-  /** The set is gone. */
   void forget(ObjectKey set) {
     sets.remove(set);
   }

@@ -11,9 +11,9 @@ import java.util.TreeMap;
 /**
  * The input of a reconciliation: the nodes and their pods.
  *
- * @param nodes by name
- * @param pods by the name of their node, which need not exist; empty for pods that are for no node
- * @param hash of the revision that pods should have
+ * @param nodes the suitability of each node, by name
+ * @param pods the pods by node name; the node need not exist, and the name is empty for pods without a node
+ * @param hash the hash of the revision that pods should have
  */
 record Fleet(
     DaemonSet set, Map<String, Suitability> nodes, Map<String, List<DaemonPod>> pods, String hash, Instant now) {
@@ -31,7 +31,7 @@ record Fleet(
     return new Fleet(set, suitabilities, byNode, hash, now);
   }
 
-  /** The oldest first. */
+  /** Returns the node's pods, oldest first. */
   List<DaemonPod> on(String node) {
     return pods.getOrDefault(node, List.of());
   }
@@ -40,7 +40,7 @@ record Fleet(
     return pod.isAvailable(set.spec().minReadySeconds(), now);
   }
 
-  /** On how many nodes there should be a pod. */
+  /** Returns the number of nodes that should run a pod. */
   int desired() {
     return (int) nodes.values().stream().filter(Suitability::shouldRun).count();
   }

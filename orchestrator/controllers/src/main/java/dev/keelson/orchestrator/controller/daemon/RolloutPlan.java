@@ -8,7 +8,7 @@ import java.util.Optional;
  * Decides which outdated pods to delete now, and which nodes get a new pod before the old one is deleted. A function of
  * the {@link Fleet}.
  *
- * @param creations names of nodes
+ * @param creations the names of the nodes that get a new pod
  */
 record RolloutPlan(List<String> creations, List<DaemonPod> deletions) {
   private static final RolloutPlan NOTHING = new RolloutPlan(List.of(), List.of());
@@ -19,9 +19,9 @@ record RolloutPlan(List<String> creations, List<DaemonPod> deletions) {
   }
 
   /**
-   * The pods of a node that are not going: one of each kind at most.
+   * The current and the outdated pod of a node, ignoring terminating pods.
    *
-   * @param isClear false when there are more; then the other plan has to clean up first
+   * @param isClear false if the node has several of either, which {@link DaemonPlan} must clean up first
    */
   private record Pair(Optional<DaemonPod> newer, Optional<DaemonPod> older, boolean isClear) {
     static Pair of(Fleet fleet, String node) {
@@ -46,7 +46,7 @@ record RolloutPlan(List<String> creations, List<DaemonPod> deletions) {
         .toList();
   }
 
-  /** Outdated pods that are not available are deleted immediately; of the others, as many as may be unavailable. */
+  /** Deletes all unavailable outdated pods, and as many available ones as maxUnavailable allows. */
   private static RolloutPlan replacing(Fleet fleet) {
     int unavailable = 0;
     var useless = new ArrayList<DaemonPod>();
@@ -66,7 +66,7 @@ record RolloutPlan(List<String> creations, List<DaemonPod> deletions) {
     return new RolloutPlan(List.of(), useless);
   }
 
-  /** Nodes whose outdated pod is not available get a new one immediately; of the others, as many as may have two. */
+  /** Creates a pod on all nodes whose outdated pod is unavailable, and on as many others as maxSurge allows. */
   private static RolloutPlan surging(Fleet fleet) {
     int surging = 0;
     var now = new ArrayList<String>();

@@ -10,8 +10,8 @@ import dev.keelson.orchestrator.types.core.v1.TaintEffect;
 /**
  * Decides whether a node can run the pod of a daemon set.
  *
- * @param shouldRun it is to have one
- * @param mayStay one that is there may stay
+ * @param shouldRun whether the node should get a pod
+ * @param mayStay whether an existing pod may keep running
  */
 record Suitability(boolean shouldRun, boolean mayStay) {
   private static final Suitability NONE = new Suitability(false, false);

@@ -9,7 +9,7 @@ import dev.keelson.orchestrator.types.core.v1.TolerationOperator;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The tolerations of a daemon set's pods: those of the template, and those for all problems of a node. */
+/** The tolerations of a daemon set's pods: those of the template, and those for the node condition taints. */
 record Tolerations(List<Toleration> all) {
   private static final String PREFIX = "node.kubernetes.io/";
   private static final List<String> NOT_EVICTED_BY = List.of("not-ready", "unreachable");
@@ -36,7 +36,7 @@ record Tolerations(List<Toleration> all) {
     }
   }
 
-  /** Whether all taints of the node that have this effect are put up with. */
+  /** Whether all taints of the node that have this effect are tolerated. */
   boolean allow(Node node, TaintEffect effect) {
     return node.spec().taints().stream()
         .filter(taint -> taint.effect() == effect)

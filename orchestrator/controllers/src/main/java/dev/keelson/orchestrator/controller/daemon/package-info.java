@@ -1,11 +1,12 @@
 /**
  * DaemonSets: one pod on each suitable node.
  *
- * <p>Enter at {@link dev.keelson.orchestrator.controller.daemon.DaemonSetController}. {@link
- * dev.keelson.orchestrator.controller.daemon.Suitability} decides which nodes are suitable, {@link
- * dev.keelson.orchestrator.controller.daemon.DaemonPlan} which pods are missing or superfluous, and {@link
- * dev.keelson.orchestrator.controller.daemon.RolloutPlan} which outdated pods are replaced now. The API server has the
- * state; {@link dev.keelson.orchestrator.controller.daemon.FailureMemory} counts recent failures for each node.
+ * <p>Enter at {@link dev.keelson.orchestrator.controller.daemon.DaemonSetController}.
+ * {@link dev.keelson.orchestrator.controller.daemon.Suitability} decides which nodes are suitable,
+ * {@link dev.keelson.orchestrator.controller.daemon.DaemonPlan} which pods are missing or superfluous, and
+ * {@link dev.keelson.orchestrator.controller.daemon.RolloutPlan} which outdated pods are replaced now. Everything runs
+ * on the controller's workers. The API server has the state;
+ * {@link dev.keelson.orchestrator.controller.daemon.FailureMemory} counts recent failures for each node.
  *
  * <p>Must not know: the resources of nodes, which the scheduler checks.
  */

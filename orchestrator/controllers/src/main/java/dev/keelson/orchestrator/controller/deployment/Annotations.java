@@ -13,7 +13,7 @@ final class Annotations {
   private static final String DESIRED = "deployment.kubernetes.io/desired-replicas";
   private static final String MOST = "deployment.kubernetes.io/max-replicas";
 
-  /** What belongs to one object and not to the other. */
+  /** The annotations that are not copied from a Deployment to its ReplicaSet. */
   private static final Set<String> OWN = Set.of("kubectl.kubernetes.io/last-applied-configuration", REVISION, HISTORY,
       DESIRED, MOST, "deprecated.deployment.rollback.to");
 
@@ -21,7 +21,7 @@ final class Annotations {
 
   private Annotations() {}
 
-  /** The number of a ReplicaSet's template; 0 when there is none. */
+  /** Returns the ReplicaSet's revision; 0 if it has none. */
   static long revision(ReplicaSet set) {
     var text = set.annotation(REVISION);
     try {
@@ -49,13 +49,13 @@ final class Annotations {
     }
   }
 
-  /** Notes on a ReplicaSet for which size of the Deployment it was scaled. */
+  /** Records on a ReplicaSet the size of the Deployment for which it was scaled. */
   static void scaledFor(ReplicaSet set, Bounds bounds) {
     put(set, DESIRED, Integer.toString(bounds.replicas()));
     put(set, MOST, Integer.toString(bounds.most()));
   }
 
-  /** Copies what users have written on the Deployment. */
+  /** Copies the user's annotations from the Deployment. */
   static void copy(Deployment deployment, ReplicaSet set) {
     deployment.metadata().annotations().entrySet().stream()
         .filter(annotation -> !OWN.contains(annotation.getKey()))
@@ -75,7 +75,7 @@ final class Annotations {
     }
   }
 
-  /** If there are too many, the oldest are removed. */
+  /** Appends a revision, and drops the oldest ones if the history gets too long. */
   private static String lengthened(String history, String revision) {
     var longer = history.isEmpty() ? revision : history + "," + revision;
     while (longer.length() > HISTORY_CHARACTERS_MAX) {

@@ -8,12 +8,12 @@ import java.math.RoundingMode;
 /**
  * The minimum and maximum number of pods during a rollout.
  *
- * @param replicas how many are wanted
- * @param surge how many there may be beyond that
- * @param unavailable how many of them may be missing
+ * @param replicas the desired number of pods
+ * @param surge maxSurge as a number of pods
+ * @param unavailable maxUnavailable as a number of pods
  */
 record Bounds(int replicas, int surge, int unavailable) {
-  /** Of a Deployment; without a rolling update, no pods beyond or missing. */
+  /** Reads the bounds. Without a rolling update, surge and unavailable are 0. */
   static Bounds of(Deployment deployment) {
     var spec = deployment.spec();
     int replicas = spec.replicas().orElse(1);
@@ -24,7 +24,7 @@ record Bounds(int replicas, int surge, int unavailable) {
     int surge = rolling.maxSurge().orElse(IntOrString.of(0)).scaled(replicas, RoundingMode.UP);
     int unavailable = rolling.maxUnavailable().orElse(IntOrString.of(0)).scaled(replicas, RoundingMode.DOWN);
     if (surge == 0 && unavailable == 0) {
-      // Validation forbids both to be 0, but percentages may round to it: something has to move.
+      // Validation forbids both to be 0, but percentages may round to 0, which would block the rollout.
       unavailable = 1;
     }
     return new Bounds(replicas, surge, Math.min(unavailable, replicas));

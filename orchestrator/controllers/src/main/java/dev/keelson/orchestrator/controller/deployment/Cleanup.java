@@ -22,7 +22,7 @@ final class Cleanup {
         .toList();
   }
 
-  /** Whether it has no pods, and its status is no older than that. */
+  /** Whether it has no pods, and its status is up to date. */
   private static boolean isEmpty(ReplicaSet set) {
     return Sets.replicas(set) == 0 && set.status().replicas() == 0
         && set.status().observedGeneration() >= set.metadata().generation();

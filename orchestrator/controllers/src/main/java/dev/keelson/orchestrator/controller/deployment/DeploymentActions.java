@@ -19,7 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Executes a plan for one Deployment, and records events. */
+/** Executes a plan for one Deployment, and records events. One controller worker uses an instance, once. */
 final class DeploymentActions {
   private final ControllerContext context;
   private final Expectations expectations;
@@ -28,7 +28,7 @@ final class DeploymentActions {
   private final Instant since;
   private final Instant now;
 
-  /** As written so far; replaced by what the server answers. */
+  /** The ReplicaSets, updated with the server's response after each write. */
   private final List<ReplicaSet> sets;
 
   DeploymentActions(ControllerContext context, Expectations expectations, Rollout seen, Instant since) {
@@ -57,7 +57,7 @@ final class DeploymentActions {
     return report(Rollout.of(deployment, sets), begun);
   }
 
-  /** Answers false when the name is taken: the next pass tries another. */
+  /** Creates the ReplicaSet. Returns false if its name is taken, so that the next pass tries another. */
   private boolean create(ReplicaSet set, DeploymentStatus begun) {
     try {
       var created = context.client().create(ReplicaSet.TYPE, deployment.namespace(), set);
@@ -79,7 +79,7 @@ final class DeploymentActions {
     }
   }
 
-  /** The cache may not show yet what an earlier pass has created; else the name means something else. */
+  /** Whether an earlier pass created the ReplicaSet of this name. If not, records a hash collision. */
   private boolean isOurs(ReplicaSet set, DeploymentStatus begun) {
     var found = context.client().get(ReplicaSet.TYPE, ObjectKey.of(set));
     if (OwnerReferences.controllerUid(found).equals(deployment.uid()) && NewReplicaSet.isOf(deployment, found)) {
@@ -146,7 +146,7 @@ final class DeploymentActions {
         .orElse(Outcome.SETTLED);
   }
 
-  /** Writes what has changed, and which revision the Deployment has now. */
+  /** Writes the status and the revision annotation, if they have changed. */
   private void writeStatus(DeploymentStatus status, String revision) {
     var updated = deployment.copy().setStatus(status);
     if (!revision.isEmpty()) {

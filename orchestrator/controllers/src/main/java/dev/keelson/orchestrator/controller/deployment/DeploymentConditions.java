@@ -30,7 +30,7 @@ final class DeploymentConditions {
     }
   }
 
-  /** Writes the condition with a new time of update, whatever it was. */
+  /** Writes the condition with a new lastUpdateTime, even if it is unchanged. */
   static void renew(DeploymentStatus status, Condition condition, Instant now) {
     var since = status.condition(condition.type())
         .filter(old -> old.status().equals(condition.status()))
@@ -39,7 +39,7 @@ final class DeploymentConditions {
     append(status, condition, now, since);
   }
 
-  /** A condition of a ReplicaSet, with its times. */
+  /** Copies a condition from a ReplicaSet, with its time. */
   static void putForeign(DeploymentStatus status, ReplicaSetCondition condition) {
     var copy = new Condition(condition.type(), condition.status(), condition.reason(), condition.message());
     if (!isReported(status, copy)) {

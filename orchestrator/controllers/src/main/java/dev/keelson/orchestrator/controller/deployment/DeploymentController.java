@@ -23,7 +23,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The controller of Deployments. */
+/** The controller of Deployments. Runs on ControlLoop workers. */
 public final class DeploymentController implements Controller {
   private final ControllerContext context;
   private final Lister<Deployment> deployments;
@@ -62,7 +62,7 @@ public final class DeploymentController implements Controller {
         sources.wake(key);
       }
     });
-    // Both versions are noted before a key is woken.
+    // toList() records both versions before any key is enqueued.
     sources.on(ReplicaSet.TYPE, (before, after) -> Stream.of(before, after).flatMap(Optional::stream)
         .flatMap(this::ownersOf).distinct().toList().forEach(key -> gathering.wake(sources, key)));
     sources.on(Pod.TYPE, this::recreatedBy);
@@ -74,7 +74,7 @@ public final class DeploymentController implements Controller {
     return OwnerReferences.controllerOrAdopters(set, deployments, DeploymentController::selector);
   }
 
-  /** The Deployments that wait for old pods to be deleted. */
+  /** Returns the pod's Deployment if its strategy is Recreate, which waits for old pods to terminate. */
   private Stream<ObjectKey> recreatedBy(Pod pod) {
     return OwnerReferences.controllerKey(pod, ReplicaSet.TYPE).stream()
         .flatMap(key -> sets.get(key).stream())
@@ -97,7 +97,7 @@ public final class DeploymentController implements Controller {
     if (selector(deployment).isEverything()) {
       return refuse(deployment);
     }
-    // Sizes are computed from each other: those that were just written have to be seen first.
+    // The sizes depend on each other, so wait until the cache shows the previous writes.
     if (!expectations.areMet(key)) {
       return Outcome.checkAgainAfter(expectations.timeLeft(key));
     }

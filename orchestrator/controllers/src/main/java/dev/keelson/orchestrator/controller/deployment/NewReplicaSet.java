@@ -20,14 +20,14 @@ final class NewReplicaSet {
     return bare(deployment.spec().template()).sameAs(bare(set.spec().template()));
   }
 
-  /** The template without what says nothing about pods; empty maps are as good as none. */
+  /** Returns the template for comparison: without the hash label, the creation time and empty maps. */
   private static PodTemplateSpec bare(PodTemplateSpec template) {
     var metadata = template.metadata().copy().removeCreationTimestamp();
     metadata.labels().remove(HASH);
     return PodTemplateSpec.empty().setSpec(template.spec()).setMetadata(metadata.omitEmpty());
   }
 
-  /** To be created; the same template has the same name, unless that was taken so many times by another. */
+  /** Builds the ReplicaSet. Its name is a hash of the template and the collision count. */
   static ReplicaSet create(Rollout rollout) {
     var deployment = rollout.deployment();
     var hash = HashName.ofTemplate(bare(deployment.spec().template()), deployment.status().collisionCount());
@@ -47,7 +47,7 @@ final class NewReplicaSet {
     return set;
   }
 
-  /** Brings what it takes over from the Deployment up to date: annotations, its number, when its pods are available. */
+  /** Updates what a ReplicaSet inherits from the Deployment: annotations, revision and minReadySeconds. */
   static void amend(Rollout rollout, ReplicaSet set) {
     Annotations.copy(rollout.deployment(), set);
     Annotations.raise(set, revision(rollout));
@@ -57,7 +57,7 @@ final class NewReplicaSet {
     }
   }
 
-  /** One more than any old one has. */
+  /** Returns the highest old revision plus one. */
   private static long revision(Rollout rollout) {
     return rollout.old().stream().mapToLong(Annotations::revision).max().orElse(0) + 1;
   }

@@ -30,10 +30,10 @@ final class Progress {
   }
 
   /**
-   * Writes the condition Progressing into a counted status.
+   * Writes the condition Progressing into a status whose replica counts are up to date.
    *
-   * @param begun the status before it was counted
-   * @param since when this program began to look: while no controller ran, nothing could progress
+   * @param begun the status before the counts were updated
+   * @param since when this controller started; the time without a controller does not count towards the deadline
    */
   static void updateCondition(
       Rollout rollout, DeploymentStatus begun, DeploymentStatus status, Instant since, Instant now) {
@@ -88,7 +88,7 @@ final class Progress {
     if (!isMeasured(deployment) || isComplete(deployment, status) || reason.equals(TIMED_OUT) || reason.equals(DONE)) {
       return Optional.empty();
     }
-    // Times have whole seconds: a second later it has passed for sure.
+    // Timestamps have whole seconds, so add a second to be past the deadline.
     return deadline(deployment, status, since)
         .map(time -> Duration.between(now, time).plusSeconds(1))
         .map(left -> left.isPositive() ? left : Duration.ofSeconds(1));

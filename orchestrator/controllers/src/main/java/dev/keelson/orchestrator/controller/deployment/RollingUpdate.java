@@ -4,10 +4,7 @@ import dev.keelson.orchestrator.types.apps.v1.ReplicaSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/**
- * Computes the sizes of ReplicaSets during a rolling update (kubernetes' rolling.go): never too many pods, never too
- * few available ones.
- */
+/** Sizes ReplicaSets in a rolling update, within maxSurge and maxUnavailable (kubernetes' rolling.go). */
 final class RollingUpdate {
   private RollingUpdate() {}
 
@@ -27,7 +24,7 @@ final class RollingUpdate {
     return size + Math.max(0, Math.min(allowed, bounds.replicas() - size));
   }
 
-  /** How large old ReplicaSets are to be; only those that change. */
+  /** Returns the new sizes of the old ReplicaSets that must shrink. */
   static Map<ReplicaSet, Integer> oldSizes(Rollout rollout) {
     var old = Sets.active(rollout.old());
     int least = rollout.bounds().leastAvailable();
@@ -41,7 +38,7 @@ final class RollingUpdate {
     for (var set : old) {
       shrink(sizes, set, Math.min(mayGo - gone(sizes), Sets.replicas(set) - Sets.available(set)));
     }
-    // Surplus pods of a set are deleted soon: its status is older than its size.
+    // A set's status lags behind its size, so do not count pods that it is about to delete.
     int mayStop = rollout.all().stream().mapToInt(set -> Math.min(Sets.available(set), Sets.replicas(set))).sum()
         - least;
     for (var set : old) {

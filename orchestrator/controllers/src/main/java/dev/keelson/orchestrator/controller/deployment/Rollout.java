@@ -11,8 +11,8 @@ import java.util.Optional;
  * A Deployment and its ReplicaSets, as observed.
  *
  * @param newest the ReplicaSet that has the Deployment's template
- * @param old the others, the oldest first
- * @param oldPodsRun whether pods of old ReplicaSets are there that did not end yet
+ * @param old the other ReplicaSets, oldest first
+ * @param oldPodsRun whether any pod of an old ReplicaSet has not terminated yet
  */
 record Rollout(Deployment deployment, Optional<ReplicaSet> newest, List<ReplicaSet> old, boolean oldPodsRun) {
   Rollout {
@@ -36,7 +36,7 @@ record Rollout(Deployment deployment, Optional<ReplicaSet> newest, List<ReplicaS
     return Bounds.of(deployment);
   }
 
-  /** The old ones, and the newest last. */
+  /** Returns all ReplicaSets, the newest last. */
   List<ReplicaSet> all() {
     var all = new ArrayList<>(old);
     newest.ifPresent(all::add);

@@ -24,7 +24,7 @@ final class RolloutPlan {
     return rollout.deployment().isDeleting() ? List.of() : new RolloutPlan(rollout).steps();
   }
 
-  /** Whether nothing but sizes is looked at: the Deployment is paused, or was scaled in mid-rollout. */
+  /** Whether this pass only scales: the Deployment is paused, or was scaled in mid-rollout. */
   static boolean onlyScales(Rollout rollout) {
     int wanted = rollout.bounds().replicas();
     return rollout.isPaused() || Sets.active(rollout.all()).stream()

@@ -14,9 +14,7 @@ import java.util.Optional;
 final class RolloutStatus {
   private RolloutStatus() {}
 
-  /**
-   * The status before this pass looked at what its ReplicaSets do: as it was, and whether it is paused.
-   */
+  /** Returns a copy of the current status, with the condition for pausing or resuming updated. */
   static DeploymentStatus begin(Deployment deployment, Instant now) {
     var status = deployment.status().copy();
     var reason = DeploymentConditions.reason(status, DeploymentConditions.PROGRESSING);
@@ -36,7 +34,7 @@ final class RolloutStatus {
     return new Condition(DeploymentConditions.PROGRESSING, "Unknown", reason, message);
   }
 
-  /** Counts what there is; the other conditions stay. */
+  /** Updates the replica counts and the condition Available, and keeps the other conditions. */
   static DeploymentStatus counted(Rollout rollout, DeploymentStatus begun, Instant now) {
     var all = rollout.all();
     int available = Sets.sum(all, ReplicaSetStatus::availableReplicas);
@@ -48,7 +46,7 @@ final class RolloutStatus {
         .setAvailableReplicas(available)
         .setUnavailableReplicas(Math.max(0, Sets.replicas(all) - available))
         .omitEmpty();
-    // The sets lack it on a server that drops the field.
+    // The ReplicaSets lack this field if the API server drops it.
     if (status.hasTerminatingReplicas() || all.stream().anyMatch(set -> set.status().hasTerminatingReplicas())) {
       status.setTerminatingReplicas(Sets.sum(all, each -> each.terminatingReplicas().orElse(0)));
     }
@@ -61,7 +59,7 @@ final class RolloutStatus {
     return status;
   }
 
-  /** Reports a failure of its ReplicaSets, first of the newest one. */
+  /** Copies the condition ReplicaFailure from the ReplicaSets, preferring the newest. */
   static void putFailure(Rollout rollout, DeploymentStatus status) {
     var failure = rollout.newest().stream().flatMap(set -> failure(set).stream()).findFirst()
         .or(() -> rollout.old().stream().flatMap(set -> failure(set).stream()).findFirst());

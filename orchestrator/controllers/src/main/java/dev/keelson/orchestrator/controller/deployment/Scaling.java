@@ -20,7 +20,7 @@ final class Scaling {
     this.bounds = rollout.bounds();
   }
 
-  /** How large ReplicaSets are to be; those of the same size are named where they need new annotations. */
+  /** Returns the new sizes, including unchanged ones of ReplicaSets whose annotations need an update. */
   Map<ReplicaSet, Integer> sizes() {
     var only = onlyOne();
     if (only.isPresent()) {
@@ -34,7 +34,7 @@ final class Scaling {
     return rollout.recreates() ? Map.of() : proportional();
   }
 
-  /** The ReplicaSet that has the pods; the latest when none has any. Empty when several have. */
+  /** Returns the only ReplicaSet with pods, or the latest if none has any. Empty if several have pods. */
   private Optional<ReplicaSet> onlyOne() {
     var active = Sets.active(rollout.all());
     return switch (active.size()) {
@@ -66,7 +66,7 @@ final class Scaling {
     return sizes;
   }
 
-  /** The largest first; of equal ones the newer when growing, the older when shrinking. */
+  /** Sorts by size, largest first. Ties go to the newer when scaling up, and to the older when scaling down. */
   private List<ReplicaSet> sorted(int toAdd) {
     var largest = Comparator.<ReplicaSet>comparingInt(Sets::replicas).reversed();
     return Sets.active(rollout.all()).stream()
@@ -82,7 +82,7 @@ final class Scaling {
     return toAdd > 0 ? Math.min(fraction(set), rest) : Math.max(fraction(set), rest);
   }
 
-  /** What keeps its part of the whole, measured by the size that it was last scaled for. */
+  /** Returns the change in size that keeps the share that the ReplicaSet had when it was last scaled. */
   private int fraction(ReplicaSet set) {
     int size = Sets.replicas(set);
     if (bounds.replicas() == 0) {

@@ -17,7 +17,7 @@ final class Sets {
 
   private Sets() {}
 
-  /** How many pods it is to have. */
+  /** Returns the desired number of pods. */
   static int replicas(ReplicaSet set) {
     return set.spec().replicas().orElse(1);
   }
@@ -34,7 +34,7 @@ final class Sets {
     return set.status().availableReplicas();
   }
 
-  /** Those that are to have pods. */
+  /** Returns the ReplicaSets that are not scaled to zero. */
   static List<ReplicaSet> active(Collection<ReplicaSet> sets) {
     return sets.stream().filter(set -> replicas(set) > 0).toList();
   }

@@ -6,7 +6,7 @@ import dev.keelson.orchestrator.types.apps.v1.ReplicaSet;
 sealed interface Step {
   record Create(ReplicaSet set) implements Step {}
 
-  /** Writes the ReplicaSet as it is to be, in the place of the one that was seen. */
+  /** Updates a ReplicaSet from the observed to the desired version. */
   record Write(ReplicaSet before, ReplicaSet after) implements Step {}
 
   record Delete(ReplicaSet set) implements Step {}

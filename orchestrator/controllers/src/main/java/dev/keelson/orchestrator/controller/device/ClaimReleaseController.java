@@ -19,11 +19,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Removes finished pods from the consumers of a claim, and frees its devices after the last one. */
+/** Removes finished pods from ResourceClaims, and deallocates unused claims. Runs on ControlLoop workers. */
 public final class ClaimReleaseController implements Controller {
-  /** The scheduler adds it before it allocates. A claim without it was allocated by somebody else. */
+  /** The scheduler adds this finalizer before it allocates. Another component allocated any claim without it. */
   private static final String FINALIZER = "resource.kubernetes.io/delete-protection";
-  /** For a consumer that the cache does not have: it may never see that pod, and so not its end. */
+  /** The polling interval for a consumer that is not in the cache, whose deletion may never be observed. */
   private static final Duration RECHECK = Duration.ofSeconds(30);
 
   private final ApiClient client;
@@ -66,7 +66,7 @@ public final class ClaimReleaseController implements Controller {
         ? Outcome.checkAgainAfter(RECHECK) : Outcome.SETTLED;
   }
 
-  /** Each write names the version that was decided on, so a reservation that came in between is never lost. */
+  /** Updates the consumers. Each write has a resourceVersion precondition, so no concurrent reservation is lost. */
   private void release(ResourceClaim cached, List<ResourceClaimConsumerReference> consumers) {
     var claim = cached.copy();
     var status = claim.editStatus();
@@ -92,7 +92,7 @@ public final class ClaimReleaseController implements Controller {
     return consumer.apiGroup().isEmpty() && consumer.resource().equals("pods");
   }
 
-  /** The scheduler may know a pod before this cache does, so the server is asked before devices are taken away. */
+  /** Whether the pod is active. Asks the server if needed, since the scheduler may see a pod before this cache. */
   private boolean isActive(ResourceClaim claim, ResourceClaimConsumerReference consumer) {
     return cached(claim, consumer.name(), consumer.uid())
         .or(() -> client.find(Pod.TYPE, beside(claim, consumer.name()))

@@ -30,7 +30,10 @@ import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Creates the claims of a pod from their templates, and reserves claims for pods that bypass the scheduler. */
+/**
+ * Creates the claims of a pod from their templates, and reserves claims for pods that bypass the scheduler. Runs on
+ * ControlLoop workers.
+ */
 public final class ResourceClaimController implements Controller {
   private static final String ENTRY_ANNOTATION = "resource.kubernetes.io/pod-claim-name";
   private static final int CONSUMERS_MAX = 256;
@@ -141,7 +144,7 @@ public final class ResourceClaimController implements Controller {
     }
   }
 
-  /** The same on each attempt, so that neither a stale cache nor a lost response leads to a second claim. */
+  /** Returns a deterministic name, so that neither a stale cache nor a lost response leads to a second claim. */
   private static String claimName(Pod pod, String entry) {
     var prefix = pod.name() + "-" + entry;
     var hash = UUID.nameUUIDFromBytes((pod.uid() + entry).getBytes(UTF_8)).toString();

@@ -17,21 +17,20 @@ import java.util.Optional;
 
 /** Computes the status of a disruption budget (kubernetes' trySync). */
 final class BudgetPlan {
-  /** An eviction that has not become a deletion after this will not; kubernetes' DeletionTimeout. */
+  /** An eviction expires if the pod is not deleted within this time (kubernetes' DeletionTimeout). */
   private static final Duration EVICTION_MAX = Duration.ofMinutes(2);
 
   private final PodDisruptionBudget budget;
   private final List<Pod> pods;
   private final Instant now;
 
-  /** Looks at a budget and the pods that it protects. */
   BudgetPlan(PodDisruptionBudget budget, List<Pod> pods, Instant now) {
     this.budget = budget;
     this.pods = List.copyOf(pods);
     this.now = now;
   }
 
-  /** Whether the budget is a part of what the pods' owners want, so that the owners' sizes have to be known. */
+  /** Whether the budget is relative to the replica counts of the pods' owners. */
   boolean asksForOwners() {
     return budget.spec().hasMaxUnavailable() || minAvailable().isPercent();
   }
@@ -41,9 +40,9 @@ final class BudgetPlan {
   }
 
   /**
-   * The whole status.
+   * Computes the status.
    *
-   * @param wanted how many pods their owners want; ignored when {@link #asksForOwners} says no
+   * @param wanted the total replicas of the pods' owners; used only if {@link #asksForOwners}
    */
   PodDisruptionBudgetStatus status(int wanted) {
     int expected = asksForOwners() ? wanted : pods.size();
@@ -88,7 +87,7 @@ final class BudgetPlan {
     return evicted;
   }
 
-  /** When the account has to be settled though nothing happens. */
+  /** Returns the delay until the next eviction expires. */
   Optional<Duration> untilNextEnd() {
     return pods.stream()
         .filter(pod -> !pod.isDeleting())
@@ -96,11 +95,11 @@ final class BudgetPlan {
         .map(end -> Duration.between(now, end))
         .filter(left -> !left.isNegative())
         .min(Duration::compareTo)
-        // Times have whole seconds: a second later it has passed for sure.
+        // Timestamps have whole seconds, so add a second to be past the expiry.
         .map(left -> left.plusSeconds(1));
   }
 
-  /** Pods that were to be deleted and were not. */
+  /** Returns the pods whose eviction expired without a deletion. */
   List<Pod> notDeleted() {
     return pods.stream()
         .filter(pod -> !pod.isDeleting())

@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The controller of PodDisruptionBudgets. */
+/** The controller of PodDisruptionBudgets. Runs on ControlLoop workers. */
 public final class DisruptionController implements Controller {
   private static final Duration UNKNOWN_OWNER = Duration.ofSeconds(30);
 
@@ -88,7 +88,7 @@ public final class DisruptionController implements Controller {
         "Pod was expected by PDB " + ObjectKey.of(budget) + " to be deleted but it wasn't"));
   }
 
-  /** Some pods may be unknown, so nothing may be evicted. */
+  /** Allows no disruptions, because the expected number of pods is unknown. */
   private Outcome fail(PodDisruptionBudget budget, String why) {
     recordEvent(budget, EventType.WARNING, "CalculateExpectedPodCountFailed",
         "Failed to calculate the number of expected pods: " + why);

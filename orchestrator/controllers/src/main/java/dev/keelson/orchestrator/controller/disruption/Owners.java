@@ -28,9 +28,9 @@ final class Owners {
   private final ScaledKinds others;
 
   /**
-   * What was found.
+   * The result of the lookup.
    *
-   * @param wanted how many pods all owners want together
+   * @param wanted the total desired replicas of all owners
    * @param hasUnmanaged whether there are pods without an owner
    * @param unknown why the sum is not known; empty when it is
    */
@@ -83,7 +83,7 @@ final class Owners {
     }
   }
 
-  /** A replica set wants what its deployment lets it; the deployment knows the whole. */
+  /** Returns the pod's owner, or the Deployment above it, because a ReplicaSet has only a part of the replicas. */
   private Optional<ApiObject> scaledOwner(Pod pod) {
     var owner = owner(pod);
     return owner.flatMap(this::owner).or(() -> owner);

@@ -18,13 +18,13 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 
-/** Removes the condition DisruptionTarget from a pod that still exists two minutes later. */
+/** Resets the condition DisruptionTarget of a pod that still runs two minutes later. Runs on ControlLoop workers. */
 public final class StaleDisruptionController implements Controller {
   static final Duration PATIENCE = Duration.ofMinutes(2);
 
   private static final String CONDITION = "DisruptionTarget";
 
-  /** A kubelet that ends a pod itself may take as long as it likes. */
+  /** The reason for which the condition never goes stale: the kubelet itself is terminating the pod. */
   private static final String BY_KUBELET = "TerminationByKubelet";
 
   private final ApiClient client;
@@ -48,7 +48,7 @@ public final class StaleDisruptionController implements Controller {
         after.filter(pod -> since(pod).isPresent()).map(ObjectKey::of).ifPresent(sources::wake));
   }
 
-  /** When it was said that the pod would have to go, if nothing has come of that yet. */
+  /** Returns when the condition was set, if the pod is still running and not being deleted. */
   private static Optional<Instant> since(Pod pod) {
     return pod.isDeleting() || PodPhases.isEnded(pod)
         ? Optional.empty()
@@ -69,7 +69,7 @@ public final class StaleDisruptionController implements Controller {
       return Outcome.checkAgainAfter(left);
     }
     var body = Pod.empty();
-    // Somebody may have said it again, which the informer has not received yet.
+    // The precondition protects a condition that was set again since the pod was cached.
     body.editMetadata().setUid(pod.get().uid())
         .setResourceVersion(pod.get().metadata().resourceVersion());
     var condition = PodCondition.empty().setType(CONDITION).setStatus("False").setLastTransitionTime(clock.instant());

@@ -2,8 +2,9 @@
  * PodDisruptionBudgets: computes how many of the protected pods may be evicted now. Evictions reduce the number in the
  * status; this package computes it again.
  *
- * <p>Enter at {@link dev.keelson.orchestrator.controller.disruption.DisruptionController}; {@link
- * dev.keelson.orchestrator.controller.disruption.BudgetPlan} computes the numbers. No state.
+ * <p>Enter at {@link dev.keelson.orchestrator.controller.disruption.DisruptionController};
+ * {@link dev.keelson.orchestrator.controller.disruption.BudgetPlan} computes the numbers. Everything runs on the
+ * controllers' workers, without state.
  *
  * <p>Must not know: who evicts, and why.
  */

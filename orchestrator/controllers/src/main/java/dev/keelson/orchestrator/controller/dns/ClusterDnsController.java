@@ -21,8 +21,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The API server creates kube-dns only to reserve the DNS address for agents. This controller gives it up when DNS pods
- * take over. Until then, it maintains {@link NodeDnsService} in a cluster that has nodes with a kubelet.
+ * Manages the Service kube-dns, which the API server creates only to reserve the DNS address for agents. Releases it
+ * when DNS pods take over. Until then, maintains {@link NodeDnsService} if any node runs a kubelet. Runs on ControlLoop
+ * workers.
  */
 public final class ClusterDnsController implements Controller {
   public static final String NAME = "cluster-dns";
@@ -31,7 +32,7 @@ public final class ClusterDnsController implements Controller {
   /** With this label and value, kube-dns is the reservation, which service proxies ignore. */
   private static final String PROXY_LABEL = "service.kubernetes.io/service-proxy-name";
   private static final String RESERVED = "node-dns";
-  /** Enough to share the load, and the slice does not change with every node of a large cluster. */
+  /** The maximum number of endpoints: enough to share the load, without a slice update for every node. */
   private static final int AGENTS_MAX = 16;
 
   private final ApiClient client;
@@ -69,13 +70,13 @@ public final class ClusterDnsController implements Controller {
     return Stream.of(KUBE_DNS).filter(_ -> List.of(KUBE_DNS, NodeDnsService.KEY).contains(ObjectKey.of(object)));
   }
 
-  /** The same for a missing node and a hollow one, so that thousands of those wake nobody. */
+  /** Returns the fields that matter here. A hollow node equals a missing one, so thousands of them cause no work. */
   private static List<Object> inputs(Optional<Node> node) {
     return List.of(node.filter(KubeletNodes::hasKubelet).isPresent(),
         node.map(ClusterDnsController::agentAddresses).orElse(List.of()));
   }
 
-  /** Empty unless the node has an agent and is Ready. */
+  /** Returns the node's internal IPs; empty unless it has an agent and is Ready. */
   private static List<String> agentAddresses(Node node) {
     return !KubeletNodes.hasAgent(node) || !node.status().isTrue("Ready") ? List.of()
         : node.status().addresses().stream().filter(each -> each.type().equals("InternalIP"))
@@ -108,7 +109,7 @@ public final class ClusterDnsController implements Controller {
     return !service.spec().selector().isEmpty();
   }
 
-  /** A manifest that was applied over the reservation has kept its label, so no proxy would serve its pods. */
+  /** Deletes the reservation. If a manifest was applied over it, only removes the label that hides it from proxies. */
   private void release(Service reservation) {
     if (hasSelector(reservation)) {
       var body = Service.empty();
@@ -120,7 +121,7 @@ public final class ClusterDnsController implements Controller {
     }
   }
 
-  /** Each write wakes the controller for the next step. */
+  /** Creates or updates the Service and its slice. Each write enqueues the key for the next step. */
   private void share(String address, List<String> agents) {
     var key = NodeDnsService.KEY;
     var service = services.get(key);

@@ -20,8 +20,9 @@ import dev.keelson.orchestrator.value.IpSyntax;
 import java.util.List;
 
 /**
- * The Service by which kube-proxy sends queries for the DNS address to agents. It has that address as a load balancer
- * IP, which the agents of all versions ignore because it is a cluster IP. So their own pods keep their local server.
+ * Builds the Service through which kube-proxy sends queries for the DNS address to agents. It has that address as a
+ * load balancer IP, which the agents of all versions ignore because it is a cluster IP. So their own pods keep their
+ * local server.
  */
 final class NodeDnsService {
   static final ObjectKey KEY = new ObjectKey("kube-system", KubeletNodes.DNS_SERVICE);

@@ -18,18 +18,18 @@ final class Backends {
 
   private Backends() {}
 
-  /** Whether the pods of a service are for us to find. */
+  /** Whether the service's endpoints come from its selector. */
   static boolean isSelecting(Service service) {
     return !service.spec().selector().isEmpty() && service.spec().type() != ServiceType.EXTERNAL_NAME;
   }
 
-  /** Those with its labels, by name. */
+  /** Returns the pods that the service selects, sorted by name. */
   static List<Pod> selected(Service service, Lister<Pod> pods) {
     return pods.labelled(service.namespace(), service.spec().selector()).stream()
         .sorted(Comparator.comparing(Pod::name)).toList();
   }
 
-  /** The services that have chosen the pod by its labels. */
+  /** Returns the services that select the pod. */
   static Stream<ObjectKey> servicesOf(Pod pod, Lister<Service> services) {
     return services.selecting(pod.namespace(), pod.metadata().labels()).stream().filter(Backends::isSelecting)
         .map(ObjectKey::of);
@@ -49,7 +49,7 @@ final class Backends {
     return service.spec().clusterIP().equals("None");
   }
 
-  /** Empty unless the service gives its pods names. */
+  /** Returns the pod's hostname if its subdomain is this service; otherwise empty. */
   static String hostname(Pod pod, Service service) {
     var spec = pod.spec();
     return spec.subdomain().equals(service.name()) ? spec.hostname() : "";

@@ -19,14 +19,14 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
-/** Maintains the EndpointSlices of services with a selector. */
+/** Maintains the EndpointSlices of services with a selector. Runs on ControlLoop workers. */
 public final class EndpointSliceController implements Controller {
   static final String NAME = "endpointslice-controller.k8s.io";
 
-  /** As kube-controller-manager's --max-endpoints-per-slice. */
+  /** kube-controller-manager's --max-endpoints-per-slice. */
   private static final int ENDPOINTS_PER_SLICE_MAX = 100;
 
-  /** What is waited for comes by itself; this is for when it does not. */
+  /** The fallback delay while the cache lacks this controller's writes. Normally the watch event comes first. */
   private static final Duration UNHEARD = Duration.ofSeconds(1);
 
   private final Lister<Service> services;
@@ -86,7 +86,7 @@ public final class EndpointSliceController implements Controller {
   public Outcome reconcile(ObjectKey key) {
     var service = services.get(key);
     if (service.isEmpty()) {
-      // Its slices have no owner left.
+      // The garbage collector deletes its slices.
       slices.forget(key);
       return Outcome.SETTLED;
     }
@@ -118,7 +118,7 @@ public final class EndpointSliceController implements Controller {
     }
   }
 
-  /** A pod of a deleted node is not available, although it may take a while until its object is deleted. */
+  /** Whether to include the pod. A pod on a deleted node cannot serve, although its object may linger. */
   private boolean hasNode(Service service, Pod pod) {
     return Backends.publishesUnready(service) || nodes.get(ObjectKey.of(pod.spec().nodeName())).isPresent();
   }

@@ -17,7 +17,7 @@ import dev.keelson.orchestrator.types.core.v1.Service;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Maintains the Endpoints of services with a selector. */
+/** Maintains the Endpoints of services with a selector. Runs on ControlLoop workers. */
 public final class EndpointsController implements Controller {
   private static final String HEADLESS = "service.kubernetes.io/headless";
   private static final String MANAGED_BY = "endpoints.kubernetes.io/managed-by";
@@ -101,7 +101,7 @@ public final class EndpointsController implements Controller {
     return endpoints;
   }
 
-  /** In a namespace that is going nothing new is made, and nothing is missed. */
+  /** Creates the Endpoints, and ignores the rejection in a terminating namespace. */
   private void create(ObjectKey key, Endpoints desired) {
     try {
       client.create(Endpoints.TYPE, key.namespace(), desired);

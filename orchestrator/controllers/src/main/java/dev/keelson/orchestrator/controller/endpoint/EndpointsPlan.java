@@ -17,14 +17,14 @@ import java.util.TreeSet;
 
 /** Computes the subsets of a service's Endpoints: ports with the same addresses are in the same subset. */
 final class EndpointsPlan {
-  /** As in Kubernetes since 1.22: larger services are for EndpointSlices. */
+  /** The limit in Kubernetes since 1.22. Larger services need EndpointSlices. */
   static final int ADDRESSES_MAX = 1_000;
 
-  /** For pods of a headless service without ports. */
+  /** The placeholder port for a headless service without ports. */
   private static final PortNumber NO_PORT = new PortNumber("", -1, "", "");
 
   /**
-   * The result.
+   * The computed subsets.
    *
    * @param truncated whether there are more addresses than Endpoints may have
    */
@@ -80,7 +80,7 @@ final class EndpointsPlan {
       Map<NavigableSet<Address>, List<PortNumber>> subsets, Map<Address, EndpointAddress> addresses) {
     var items = new ArrayList<EndpointSubset>();
     int ready = subsets.keySet().stream().mapToInt(set -> (int) set.stream().filter(Address::ready).count()).sum();
-    // Those that are not ready get what the ready ones leave.
+    // Ready addresses have priority within the limit.
     int allowed = ADDRESSES_MAX;
     int roomForUnready = Math.max(0, ADDRESSES_MAX - ready);
     for (var subset : subsets.entrySet()) {

@@ -20,13 +20,13 @@ enum Family {
     return address.indexOf(':') < 0 ? IPV4 : IPV6;
   }
 
-  /** Those that the service has, its first one first. */
+  /** Returns the service's families, the primary one first. */
   static List<Family> of(Service service) {
     var families = service.spec().ipFamilies().stream().map(each -> each == IPFamily.IPV6 ? IPV6 : IPV4).toList();
     return families.isEmpty() ? List.of(IPV4) : families;
   }
 
-  /** The pod's address of this kind, in the canonical form that EndpointSlices require. */
+  /** The pod's address of this family, in the canonical form that EndpointSlices require. */
   Optional<String> address(Pod pod) {
     var status = pod.status();
     for (var each : status.podIPs()) {

@@ -13,7 +13,7 @@ import java.util.TreeSet;
 
 /** Converts manually written Endpoints to slices. */
 final class MirrorPlan {
-  /** As kube-controller-manager's --mirroring-max-endpoints-per-subset. */
+  /** kube-controller-manager's --mirroring-max-endpoints-per-subset. */
   private static final int ADDRESSES_PER_SUBSET_MAX = 1_000;
 
   private static final String SKIP = "endpointslice.kubernetes.io/skip-mirror";
@@ -21,7 +21,7 @@ final class MirrorPlan {
 
   private MirrorPlan() {}
 
-  /** Not those of leader elections, nor those whose authors write slices themselves. */
+  /** Whether to mirror the Endpoints. Skips leader election locks and those with the skip-mirror label. */
   static boolean isMirrored(Endpoints endpoints) {
     return !endpoints.label(SKIP).equals("true") && !endpoints.metadata().annotations().containsKey(LEADER);
   }

@@ -14,7 +14,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Copies the Endpoints of services without a selector to slices, because proxies only read slices. */
+/** Mirrors the Endpoints of selectorless services to slices, which proxies read. Runs on ControlLoop workers. */
 public final class MirroringController implements Controller {
   private static final String NAME = "endpointslicemirroring-controller.k8s.io";
   private static final int ENDPOINTS_PER_SLICE_MAX = 1_000;

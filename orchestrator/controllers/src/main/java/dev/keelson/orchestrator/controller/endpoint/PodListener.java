@@ -11,7 +11,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Adds the services of a pod to the queue when a relevant part of the pod has changed. */
+/** Enqueues the services of a pod when a relevant part of it changes. Runs on the pod informer's thread. */
 final class PodListener implements ObjectListener<Pod> {
   /** Pods change in bursts; after this delay, all changes of a burst are written at once. */
   private static final Duration GATHERING = Duration.ofMillis(100);
@@ -21,7 +21,9 @@ final class PodListener implements ObjectListener<Pod> {
   private final Gathering gathering;
   private final boolean routes;
 
-  /** @param routes whether proxies follow what the controller writes */
+  /**
+   * @param routes whether proxies route by the objects that the controller writes
+   */
   PodListener(Sources sources, Lister<Service> services, Gathering gathering, boolean routes) {
     this.routes = routes;
     this.gathering = gathering;
@@ -34,7 +36,7 @@ final class PodListener implements ObjectListener<Pod> {
     if (before.map(Backends::traits).equals(after.map(Backends::traits))) {
       return;
     }
-    // Requests to a pod that has stopped serving fail, so that is never put off for the sake of other changes.
+    // Requests to a pod that has stopped serving fail, so its removal gets no extra delay under load.
     boolean urgent =
         routes && before.filter(PodListener::isReady).isPresent() && after.filter(PodListener::isReady).isEmpty();
     Stream.of(before, after).flatMap(Optional::stream).flatMap(pod -> Backends.servicesOf(pod, services)).distinct()

@@ -11,10 +11,10 @@ import java.util.List;
 /**
  * A port of a pod that belongs to a service.
  *
- * @param name of the service's port; may be empty, as may {@code appProtocol}
+ * @param name the name of the service's port; may be empty, as may {@code appProtocol}
  */
 record PortNumber(String name, int number, String protocol, String appProtocol) implements Comparable<PortNumber> {
-  /** The service's ports as this pod has them: names may mean other numbers in other pods, and are unknown to some. */
+  /** Resolves the service's ports for this pod. A named target port may differ between pods, or be missing. */
   static List<PortNumber> of(Service service, Pod pod) {
     var ports = new ArrayList<PortNumber>();
     for (var port : service.spec().ports()) {
@@ -29,7 +29,7 @@ record PortNumber(String name, int number, String protocol, String appProtocol) 
     return protocol.isEmpty() ? "TCP" : protocol;
   }
 
-  /** Unlike Endpoints, slices have empty names too. */
+  /** Converts to a slice's port, which has a name even if it is empty, unlike in Endpoints. */
   EndpointPort inSlice() {
     var port = EndpointPort.empty().setName(name).setPort(number).setProtocolText(protocol);
     return appProtocol.isEmpty() ? port : port.setAppProtocol(appProtocol);

@@ -23,7 +23,7 @@ final class ServiceHints {
     this.events = events;
   }
 
-  /** Whether the service leaves the choice to us, by what the zones have. The older annotation wins. */
+  /** Whether the service requests topology aware routing. The older annotation takes precedence. */
   static boolean isAutomatic(Service service) {
     var annotations = service.metadata().annotations();
     return annotations.find("service.kubernetes.io/topology-aware-hints")
@@ -31,10 +31,10 @@ final class ServiceHints {
   }
 
   /**
-   * Writes them.
+   * Sets the hints on the ready endpoints.
    *
-   * @param endpoints all of the service in one family
-   * @param existing the family's slices as they are
+   * @param endpoints all endpoints of the service in one family
+   * @param existing the current slices of the family
    */
   void put(Service service, Family family, List<Endpoint> endpoints, List<EndpointSlice> existing) {
     var ready = endpoints.stream().filter(each -> each.conditions().ready().orElse(false)).toList();

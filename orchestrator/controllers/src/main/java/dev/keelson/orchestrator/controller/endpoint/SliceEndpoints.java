@@ -21,9 +21,9 @@ final class SliceEndpoints {
   private SliceEndpoints() {}
 
   /**
-   * By the ports under which they serve.
+   * Returns the endpoints, grouped by their set of ports.
    *
-   * @param zones of nodes by name; empty for nodes without one
+   * @param zones returns the zone for a node name; empty if the node has none
    */
   static Map<NavigableSet<PortNumber>, List<Endpoint>> of(
       Service service, List<Pod> pods, Family family, Function<String, String> zones) {

@@ -10,11 +10,12 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Slices that were written and are not in the cache yet. Until then, the cached slices of their owner are outdated, and
- * using them would create slices twice. Any thread; one at a time for each owner.
+ * Tracks slices that were written and are not in the cache yet. Until then, the cached slices of their owner are
+ * outdated, and using them would create slices twice. Thread-safe across owners, and only one controller worker at a
+ * time handles an owner.
  */
 final class SliceExpectations {
-  /** After that time, waiting for a write is pointless, whatever has happened to it. */
+  /** The time after which a write is no longer awaited. */
   private static final Duration PATIENCE = Duration.ofSeconds(30);
 
   private record Echo(long version, Instant since) {}
@@ -33,7 +34,7 @@ final class SliceExpectations {
         .put(ObjectKey.of(written), new Echo(version(written), clock.instant()));
   }
 
-  /** A slice that is deleted is waited for no more. */
+  /** Stops waiting for a deleted slice. */
   void forget(ObjectKey owner, ObjectKey slice) {
     byOwner.computeIfPresent(owner, (_, echoes) -> {
       echoes.remove(slice);
@@ -57,7 +58,7 @@ final class SliceExpectations {
     return echoes.isEmpty();
   }
 
-  /** The store's revision: the same store wrote both. */
+  /** Returns the resourceVersion as a number. It is a revision of one store, so it can be compared. */
   private static long version(EndpointSlice slice) {
     return Long.parseLong(slice.metadata().resourceVersion());
   }

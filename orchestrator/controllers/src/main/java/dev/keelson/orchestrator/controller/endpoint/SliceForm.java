@@ -13,7 +13,7 @@ import java.util.Set;
  * The common properties of all slices of one owner.
  *
  * @param owner a Service, or the Endpoints that are mirrored
- * @param labels of every slice
+ * @param labels the labels of every slice
  */
 record SliceForm(ApiObject owner, Map<String, String> labels) {
   static final String SERVICE_NAME = "kubernetes.io/service-name";
@@ -21,7 +21,7 @@ record SliceForm(ApiObject owner, Map<String, String> labels) {
   static final String HEADLESS = "service.kubernetes.io/headless";
   private static final Set<String> OWN = Set.of(SERVICE_NAME, MANAGED_BY, HEADLESS);
 
-  /** With the labels of the object that the slices are made from. */
+  /** Combines the owner's labels with the controller's own. */
   static SliceForm of(ApiObject owner, String controller, boolean headless) {
     var labels = new LinkedHashMap<String, String>();
     labels.put(MANAGED_BY, controller);

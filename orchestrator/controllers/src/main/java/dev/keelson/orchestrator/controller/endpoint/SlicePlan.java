@@ -17,7 +17,7 @@ import java.util.TreeSet;
 /**
  * Distributes endpoints over the slices of one owner and address type, with as few writes as possible, because every
  * proxy reads each of them. Existing endpoints stay in their slice. New ones go first to slices that are written
- * anyway, then to one with space for all the rest, then to new slices.
+ * anyway, then to one with space for all the rest, then to new slices. One controller worker uses an instance, once.
  */
 final class SlicePlan {
   private final SliceForm form;
@@ -27,11 +27,7 @@ final class SlicePlan {
   private final List<EndpointSlice> updates = new ArrayList<>();
   private final List<EndpointSlice> deletes = new ArrayList<>();
 
-  /**
-   * What is to be written.
-   *
-   * @param creates without names
-   */
+  /** The slices to create, update and delete. New slices have no names yet. */
   record Writes(List<EndpointSlice> creates, List<EndpointSlice> updates, List<EndpointSlice> deletes) {
     Writes {
       creates = List.copyOf(creates);
@@ -47,10 +43,10 @@ final class SlicePlan {
   }
 
   /**
-   * The writes for one family.
+   * Plans the writes for one family.
    *
-   * @param desired endpoints by the ports under which they serve
-   * @param existing slices of the family; those that another owner has left are deleted
+   * @param desired the endpoints, grouped by their set of ports
+   * @param existing the slices of the family; any with another owner are deleted
    */
   static Writes of(SliceForm form, Family family, int endpointsMax,
       Map<NavigableSet<PortNumber>, List<Endpoint>> desired, Collection<EndpointSlice> existing) {
@@ -77,7 +73,7 @@ final class SlicePlan {
     return new Writes(plan.creates, plan.updates, plan.deletes);
   }
 
-  /** A service without endpoints has an empty slice, by which it is known to be looked after. */
+  /** Keeps an empty placeholder slice, which shows that a service without endpoints has been reconciled. */
   private void hold() {
     var placeholder = form.slice(family, List.of());
     var there = deletes.stream().filter(slice -> form.owns(slice) && form.hasLabels(slice)
@@ -85,7 +81,7 @@ final class SlicePlan {
     there.ifPresentOrElse(deletes::remove, () -> creates.add(placeholder));
   }
 
-  /** A slice that would go becomes one that would come. */
+  /** Turns pairs of a deletion and a creation into updates. */
   private void reuse() {
     var going = deletes.iterator();
     while (going.hasNext() && !creates.isEmpty()) {
@@ -124,7 +120,7 @@ final class SlicePlan {
     place(ports, missing, unchanged);
   }
 
-  /** The slice with those of its endpoints that are still wanted, as they are now; they are missing no more. */
+  /** Returns a copy with only the still desired endpoints, updated, and removes them from {@code missing}. */
   private EndpointSlice kept(EndpointSlice slice, Map<String, Endpoint> missing) {
     var kept = slice.copy();
     kept.editMetadata().setLabels(form.labels());
@@ -160,7 +156,7 @@ final class SlicePlan {
     return slice.endpoints().size();
   }
 
-  /** By what an endpoint is known to be the same; the rest of it may change. */
+  /** Returns the key that identifies an endpoint across updates. */
   private static String identity(Endpoint endpoint) {
     var reference = endpoint.targetRef();
     var addresses = endpoint.addresses();

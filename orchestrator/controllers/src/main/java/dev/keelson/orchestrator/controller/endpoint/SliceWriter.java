@@ -11,7 +11,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 
-/** Reads and writes the slices of one controller. */
+/** Reads and writes the slices of one controller. The controller's workers share one instance. */
 final class SliceWriter {
   private final ApiClient client;
   private final Lister<EndpointSlice> slices;
@@ -25,7 +25,7 @@ final class SliceWriter {
     this.controller = controller;
   }
 
-  /** Those of a service; they may be old unless {@link #isUpToDate}. */
+  /** Returns the cached slices of a service, which may be stale unless {@link #isUpToDate}. */
   List<EndpointSlice> of(ObjectKey service) {
     return slices.labelled(service.namespace(),
         Map.of(SliceForm.MANAGED_BY, controller, SliceForm.SERVICE_NAME, service.name()));

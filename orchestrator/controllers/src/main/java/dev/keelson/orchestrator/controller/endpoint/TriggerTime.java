@@ -14,12 +14,12 @@ final class TriggerTime {
 
   private TriggerTime() {}
 
-  /** Whether a controller has made the object: people do not write such times. */
+  /** Whether the object has the annotation, which only controllers write. */
   static boolean isOn(ApiObject object) {
     return object.metadata().annotations().containsKey(ANNOTATION);
   }
 
-  /** The last change of a pod's readiness, or the service's creation. Texts of times sort as the times do. */
+  /** Annotates the time of the latest readiness change, or of the service's creation. Timestamps sort as strings. */
   static void write(ApiObject object, Service service, Collection<Pod> pods) {
     Stream.concat(Stream.of(service.metadata().creationTimestampText()),
             pods.stream().flatMap(pod -> pod.status().condition("Ready").stream())

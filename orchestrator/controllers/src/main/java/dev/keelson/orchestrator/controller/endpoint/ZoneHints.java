@@ -13,16 +13,16 @@ import java.util.TreeMap;
  * of the clients. The limits are those of Kubernetes' topology aware routing.
  */
 final class ZoneHints {
-  /** By how much an endpoint may have more to do than with all clients spread over all endpoints. */
+  /** The maximum extra load of an endpoint, relative to an even distribution. */
   private static final double OVERLOAD_MAX = 0.2;
 
   private ZoneHints() {}
 
   /**
-   * Writes the hints, or none and says why.
+   * Sets the hints, or returns why there are none.
    *
-   * @param ready the endpoints that clients are sent to, in an order that stays
-   * @param shares of each zone in all clients
+   * @param ready the ready endpoints, in a stable order
+   * @param shares each zone's share of the clients
    */
   static Optional<String> put(List<Endpoint> ready, SortedMap<String, Double> shares) {
     int count = ready.size();
@@ -61,7 +61,7 @@ final class ZoneHints {
     return endpoint.zone().orElse("");
   }
 
-  /** Zones with more than their share give to those with less, as long as both come nearer to it. */
+  /** Moves endpoints from zones above their share to zones below it, as long as both get closer to their share. */
   private static void balance(List<Endpoint> ready, SortedMap<String, Double> shares) {
     var surplus = new TreeMap<String, Double>();
     var lack = new TreeMap<String, Double>();

@@ -13,7 +13,7 @@ final class ZoneShares {
 
   private ZoneShares() {}
 
-  /** Together 1; empty when a node does not say what it has or where it is, or when there is one zone only. */
+  /** Returns shares that sum to 1; empty if a node lacks a zone or allocatable CPU, or if there is only one zone. */
   static SortedMap<String, Double> of(Collection<Node> nodes) {
     var processors = new TreeMap<String, Double>();
     for (var node : nodes) {

@@ -5,12 +5,12 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
 
-/** A cache of owners that do not exist. It stays valid, because uids are never reused. Any thread. */
+/** A cache of owners that do not exist. It stays valid, because uids are never reused. Thread-safe. */
 final class AbsentOwners {
-  /** As in Kubernetes: enough for the owners whose objects are just being collected. */
+  /** The same size as in Kubernetes: enough for the owners whose dependents are being collected. */
   private static final int UIDS_MAX = 500;
 
-  /** Where an owner was looked for, and its uid: elsewhere it may well exist. */
+  /** The full reference that was looked up. The same UID may exist in another namespace. */
   record Absence(String namespace, String kind, String name, String uid) {}
 
   private final Set<Absence> known = Collections.synchronizedSet(Collections.newSetFromMap(

@@ -14,7 +14,10 @@ import dev.keelson.orchestrator.types.meta.v1.OwnerReference;
 import dev.keelson.orchestrator.types.meta.v1.PartialObjectMetadata;
 import java.util.List;
 
-/** Executes steps. A missing object counts as deleted; after a conflict, the object is checked again. */
+/**
+ * Sends the garbage collector's deletions and patches. A missing object counts as deleted; after a conflict, the object
+ * is checked again.
+ */
 final class Collection {
   private final ApiClient client;
 
@@ -34,7 +37,7 @@ final class Collection {
     }
   }
 
-  /** Only removes these owners: others that were added meanwhile stay. */
+  /** Removes these owner references, and keeps any that were added meanwhile. */
   void dropOwners(Member item, List<String> uids) {
     var metadata = ObjectMeta.empty();
     for (var uid : uids) {
@@ -49,12 +52,12 @@ final class Collection {
       if (refusal.reason() == Reason.UNSUPPORTED_MEDIA_TYPE) {
         attempt(() -> dropOwnersOfCustom(item, uids));
       } else if (refusal.reason() != Reason.NOT_FOUND || refusal.isOfUnknownResource()) {
-        throw refusal; // of an unknown resource: it may be there in another version
+        throw refusal; // if the resource is unknown, the object may exist in another version
       }
     }
   }
 
-  /** Custom resources know no merging by keys: the whole list is written, over the version that was read. */
+  /** Replaces the whole list, with a version precondition: custom resources have no strategic merge patch. */
   private void dropOwnersOfCustom(Member item, List<String> uids) {
     var current = ApiObject.of(client.get(item.type(), ObjectKey.of(item.object())));
     var metadata = ObjectMeta.empty().setUid(item.object().uid())
@@ -81,7 +84,7 @@ final class Collection {
     return new Member(item.type(), ApiObject.of(patched));
   }
 
-  /** Only as it was looked at: an owner that it has got since keeps it. */
+  /** Deletes only the examined version, so that an owner added since then keeps the object. */
   private void delete(Member item, Policy policy) {
     var deletion = switch (policy) {
       case BACKGROUND -> Deletion.background();

@@ -27,23 +27,24 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Processes one object at a time: checks whether its owners exist, and whether its deletion waits for its dependents.
+ * The garbage collector. For each object, it checks whether the owners exist, and whether a deletion waits for
+ * dependents. Runs on the workers of a {@code ControlLoop}; they and a periodic worker repeat discovery under a lock.
  */
 public final class GarbageController implements Controller {
   private static final Logger LOG = LoggerFactory.getLogger(GarbageController.class);
 
   private static final String DEFINITIONS = "customresourcedefinitions.apiextensions.k8s.io";
 
-  /** Asks for a look at which kinds there are; no object has an empty name. */
+  /** The key that triggers discovery. It cannot collide, because no object has an empty name. */
   private static final ObjectKey KINDS = new Item(DEFINITIONS, ObjectKey.of("")).key();
 
-  /** The server receives a new definition at the same time as this controller, and serves its kind a moment later. */
+  /** The delay before discovery, because the API server serves a new CRD a moment after this controller sees it. */
   private static final Duration SERVING = Duration.ofSeconds(1);
 
-  /** As Kubernetes' collector. */
+  /** The discovery interval, as in Kubernetes. */
   private static final Duration REDISCOVERY = Duration.ofSeconds(30);
 
-  /** As Kubernetes 1.32: a kind that cannot be listed, as its webhook is gone, must not keep the garbage of others. */
+  /** As in Kubernetes 1.32, a kind that cannot be listed (its webhook is gone) must not block all collection. */
   private static final Duration PATIENCE = Duration.ofSeconds(30);
 
   private final ApiClient client;
@@ -81,7 +82,7 @@ public final class GarbageController implements Controller {
     });
   }
 
-  /** A server that does not answer is asked again in a while. */
+  /** Runs discovery and only logs a failure, because it is repeated periodically. */
   private void discover() {
     try {
       following.run();
@@ -92,14 +93,14 @@ public final class GarbageController implements Controller {
     }
   }
 
-  /** Follows what it does not follow yet. */
+  /** Starts watching newly discovered resources. */
   private synchronized void follow(Sources sources) {
-    // Events come and go by themselves, and own nothing.
+    // Events expire by themselves, and own nothing.
     Discovery.read(client).where(resource -> resource.takes("delete", "list", "watch")
         && !resource.type().plural().equals("events")).forEach(resource -> follow(sources, resource));
   }
 
-  /** Of a resource in another version than before, the old one is left. */
+  /** Watches a resource, and stops watching its previous version if that differs. */
   private void follow(Sources sources, ServedResource resource) {
     var type = resource.type();
     var before = graph.type(type.toString());
@@ -115,15 +116,15 @@ public final class GarbageController implements Controller {
     });
   }
 
-  /** Of a definition whose kind is served. */
+  /** Returns the versions of a CRD, if it is established. */
   private static Optional<List<CustomResourceDefinitionVersion>> versions(Optional<ObjectNode> definition) {
     return definition.map(CustomResourceDefinition::of).filter(each -> each.status().isTrue("Established"))
         .map(each -> each.spec().versions());
   }
 
   /**
-   * The object itself if it may have lost its owners; its dependents if it is being deleted; its owners if they wait
-   * for it.
+   * Returns the keys that a change affects: the object itself if it may have lost its owners; its dependents if it is
+   * being deleted; its owners if they wait for it.
    */
   private Stream<ObjectKey> concerned(ResourceType type, Optional<ApiObject> before, Optional<ApiObject> after) {
     var gone = before.filter(old -> after.filter(now -> now.uid().equals(old.uid())).isEmpty());
@@ -143,7 +144,7 @@ public final class GarbageController implements Controller {
     return Stream.concat(itself.stream(), Stream.concat(dependents, waiting).map(Member::key)).distinct();
   }
 
-  /** What binds an object to others; everything else may change as it likes. */
+  /** Returns the fields that matter for garbage collection. */
   private static List<Object> ownerFields(ApiObject object) {
     var metadata = object.metadata();
     return List.of(metadata.ownerReferences().json(), metadata.finalizers().json(), metadata.deletionTimestampText());
@@ -183,7 +184,7 @@ public final class GarbageController implements Controller {
     }
   }
 
-  /** Dependents that are unknown when the owner is deleted become garbage later, so new kinds are watched first. */
+  /** Orphans the dependents. Runs discovery first, because any that are missed would be collected later. */
   private void orphan(Member item) {
     following.run();
     graph.await();
@@ -196,7 +197,7 @@ public final class GarbageController implements Controller {
     return graph.dependents(object).stream().map(Member::object).toList();
   }
 
-  /** An owner in another namespace does not count, and the author should know that. */
+  /** Warns about references to owners in another namespace, which are invalid. */
   private void warn(ApiObject object, Map<String, OwnerState> states) {
     for (var reference : object.metadata().ownerReferences()) {
       boolean doubtful = switch (states.getOrDefault(reference.uid(), OwnerState.SOLID)) {

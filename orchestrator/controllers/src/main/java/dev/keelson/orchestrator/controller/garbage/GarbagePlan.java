@@ -13,7 +13,7 @@ final class GarbagePlan {
   /**
    * The next step for an object that is not being deleted or that waits for its dependents.
    *
-   * @param object as the server has it
+   * @param object the current version from the API server
    * @param owners the state of each owner, by uid
    * @param dependents objects that refer to it as their owner
    */
@@ -33,7 +33,7 @@ final class GarbagePlan {
     return new Step.Delete(policy(object.metadata().finalizers()));
   }
 
-  /** Those for which the deletion of their owner waits. */
+  /** Returns the dependents that block the owner's deletion. */
   static List<ApiObject> blocking(ApiObject owner, List<ApiObject> dependents) {
     var uid = owner.uid();
     return dependents.stream()
@@ -42,7 +42,7 @@ final class GarbagePlan {
         .toList();
   }
 
-  /** As a deletion before has asked for. */
+  /** Returns the propagation policy that the object's finalizers request. */
   private static Policy policy(List<String> finalizers) {
     if (finalizers.contains(Finalizers.ORPHAN)) {
       return Policy.ORPHAN;

@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 
-/** The ownership of all objects, as far as the informers know. Any thread. */
+/** The ownership graph of all objects, read from the informers' caches. Thread-safe. */
 final class Graph {
   /** The maximum waiting time for a kind that cannot be listed. */
   private static final long LISTING_SECONDS_MAX = 10;
@@ -32,7 +32,7 @@ final class Graph {
   private record Followed(ResourceType type, Indexer objects) {}
 
   private final Informers informers;
-  /** By {@code PLURAL.GROUP}: of several versions, the one that was preferred last. */
+  /** The watched resources by {@code PLURAL.GROUP}, each in the version that discovery last preferred. */
   private final Map<String, Followed> followed = new ConcurrentHashMap<>();
   private final Map<GroupKind, ServedResource> byKind = new ConcurrentHashMap<>();
 
@@ -40,7 +40,7 @@ final class Graph {
     this.informers = informers;
   }
 
-  /** Takes a resource in; false when it is known already, in this version. */
+  /** Adds a resource, and returns false if this version of it is already watched. */
   boolean add(ServedResource resource) {
     var type = resource.type();
     byKind.put(new GroupKind(type.group(), type.kind()), resource);
@@ -52,12 +52,12 @@ final class Graph {
     return true;
   }
 
-  /** Returns when everything is known that was taken in so far, but for kinds that cannot be listed. */
+  /** Waits until the informers have synced, or times out on kinds that cannot be listed. */
   void await() {
     informers.synced().completeOnTimeout(null, LISTING_SECONDS_MAX, TimeUnit.SECONDS).join();
   }
 
-  /** Empty for kinds that are not served. */
+  /** Returns the owner's resource; empty if its kind is not served. */
   Optional<ServedResource> resource(OwnerReference reference) {
     return Optional.ofNullable(byKind.get(new GroupKind(OwnerReferences.group(reference), reference.kind())));
   }
@@ -71,7 +71,7 @@ final class Graph {
         .map(ApiObject::of);
   }
 
-  /** The owner that a reference names, if there is one of that uid where it has to be. */
+  /** Returns the cached owner that a reference names, if its UID matches. */
   Optional<Member> owner(OwnerReference reference, String namespace) {
     return resource(reference).flatMap(resource -> {
       var key = new ObjectKey(resource.namespaced() ? namespace : "", reference.name());
@@ -80,7 +80,7 @@ final class Graph {
     });
   }
 
-  /** All that name the object as an owner; those in other namespaces do so in vain. */
+  /** Returns the objects that refer to this owner, ignoring references across namespaces. */
   List<Member> dependents(ApiObject owner) {
     var namespace = owner.namespace();
     var all = new ArrayList<Member>();

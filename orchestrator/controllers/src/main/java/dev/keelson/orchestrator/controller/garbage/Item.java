@@ -14,7 +14,7 @@ record Item(String resource, ObjectKey object) {
     return new Item(type.toString(), ObjectKey.of(object));
   }
 
-  /** The reverse of {@link #key}. Names may have slashes nowhere, resources neither. */
+  /** Reverses {@link #key}. Neither names nor resources contain a slash. */
   static Item parse(ObjectKey key) {
     int slash = key.name().indexOf('/');
     return new Item(key.name().substring(0, slash), new ObjectKey(key.namespace(), key.name().substring(slash + 1)));

@@ -2,12 +2,12 @@ package dev.keelson.orchestrator.controller.garbage;
 
 /** The state of an owner. */
 enum OwnerState {
-  /** It exists. */
+  /** The owner exists. */
   SOLID,
-  /** It is being deleted in the foreground, and waits for those it owns. */
+  /** The owner is being deleted in the foreground, and waits for its dependents. */
   WAITING,
-  /** It is gone, or never was. */
+  /** The owner does not exist. */
   ABSENT,
-  /** It cannot be determined, and must not be acted on: a cluster-scoped object has an owner in a namespace. */
+  /** A cluster-scoped object refers to a namespaced owner. The object must be left alone. */
   INVALID
 }

@@ -12,7 +12,7 @@ import dev.keelson.orchestrator.types.meta.v1.OwnerReference;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** Finds the state of an object's owners. */
+/** Finds the state of an object's owners. Thread-safe. */
 final class Owners {
   private final ApiClient client;
   private final Graph graph;
@@ -23,14 +23,14 @@ final class Owners {
     this.graph = graph;
   }
 
-  /** Whether all owners exist and stay, according to the cache. */
+  /** Whether all owners exist and none is in foreground deletion, according to the cache. */
   boolean allSeemWell(ApiObject object) {
     return object.metadata().ownerReferences().stream().allMatch(reference ->
         graph.owner(reference, object.namespace()).stream()
             .anyMatch(owner -> !Finalizers.isDeletingDependents(owner.object())));
   }
 
-  /** By uid, asking the server wherever something is to be done about it. */
+  /** Returns the state of each owner by UID. Queries the API server unless the owner is known to be absent. */
   Map<String, OwnerState> states(ApiObject object) {
     var all = new LinkedHashMap<String, OwnerState>();
     object.metadata().ownerReferences()
@@ -75,8 +75,8 @@ final class Owners {
   }
 
   /**
-   * Its kind is no longer served as before. The owner still exists if another version is served, and its dependents
-   * must not be deleted because the old version was disabled. Only if the kind is gone, all of its objects are.
+   * Repeats discovery for an owner whose resource is no longer served. Dependents must survive when only a version was
+   * disabled, so the owner counts as absent only if the whole kind is gone.
    */
   private OwnerState askAnew(ServedResource old, OwnerReference reference, String namespace, Refusal refusal) {
     var discovery = Discovery.read(client);

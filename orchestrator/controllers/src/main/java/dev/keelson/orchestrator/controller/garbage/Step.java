@@ -6,23 +6,23 @@ import java.util.List;
 sealed interface Step {
   record Nothing() implements Step {}
 
-  /** It still has an owner; the others are taken from its list. */
+  /** Removes these owner references from an object that still has another owner. */
   record DropOwners(List<String> uids) implements Step {
     public DropOwners {
       uids = List.copyOf(uids);
     }
   }
 
-  /** It has no owner left. */
+  /** Deletes an object that has no owner left. */
   record Delete(Policy policy) implements Step {}
 
   /**
-   * Its owner waits for it, and it has objects of its own: they go first.
+   * Deletes an object after its own dependents, because its owner is being deleted in the foreground.
    *
-   * @param unblock whether the owner has to stop waiting, as both wait for each other
+   * @param unblock whether to clear blockOwnerDeletion first, to break a possible cycle
    */
   record DeleteInForeground(boolean unblock) implements Step {}
 
-  /** How the objects that it owns fare. */
+  /** The propagation policy of a deletion. */
   enum Policy { BACKGROUND, FOREGROUND, ORPHAN }
 }

@@ -11,7 +11,7 @@ import java.util.Set;
 
 /** Decides which revision a set needs now, and whether to create it. A function of the set and its revisions. */
 sealed interface HistoryPlan {
-  /** The newest says what the set says. */
+  /** The newest revision has the set's template. */
   record Keep(ControllerRevision newest) implements HistoryPlan {}
 
   /** The set has gone back to an old template, which becomes the newest again. */
@@ -20,7 +20,7 @@ sealed interface HistoryPlan {
   /** The set has a template that it never had. */
   record Create(ControllerRevision revision) implements HistoryPlan {}
 
-  /** As upstream: with a dash and a hash behind it, it has to be a name. */
+  /** The same limit as upstream, which leaves room for a dash and a hash in the name. */
   int PREFIX_CHARACTERS_MAX = 223;
 
   Comparator<ControllerRevision> BY_NUMBER =
@@ -29,8 +29,7 @@ sealed interface HistoryPlan {
   /**
    * Plans for a set.
    *
-   * @param revisions the set's
-   * @param collisions how often a hash was met that meant something else
+   * @param collisions the number of hash collisions so far
    */
   static HistoryPlan of(RevisionOwner set, List<ControllerRevision> revisions, int collisions, Naming naming) {
     var sorted = revisions.stream().sorted(BY_NUMBER).toList();
@@ -48,7 +47,7 @@ sealed interface HistoryPlan {
     return sorted.isEmpty() ? 1 : sorted.getLast().revision() + 1;
   }
 
-  /** Whether a revision has the template of these data, though it may have been written down by others. */
+  /** Whether a revision has the same template, even if another controller serialized it differently. */
   static boolean isOf(ControllerRevision revision, JsonNode data) {
     return Trees.same(RevisionData.of(RevisionData.template(revision)), data);
   }
@@ -68,9 +67,9 @@ sealed interface HistoryPlan {
   }
 
   /**
-   * The oldest unused revisions above the limit.
+   * Returns the oldest unused revisions above the limit.
    *
-   * @param live names that pods or the status refer to
+   * @param live the names of the revisions that pods or the status refer to
    */
   static List<ControllerRevision> surplus(List<ControllerRevision> revisions, Set<String> live, int limit) {
     var dead = revisions.stream().filter(revision -> !live.contains(revision.name())).sorted(BY_NUMBER).toList();

@@ -27,11 +27,11 @@ public enum Naming {
     this.label = label;
   }
 
-  /** The label of a revision that has its hash. */
+  /** Returns the key of the label that holds a revision's hash. */
   String label() {
     return label;
   }
 
-  /** {@code collisions}: how often a hash was met that meant something else. */
+  /** Hashes a revision. {@code collisions} is the number of hash collisions so far. */
   abstract String hash(PodTemplateSpec template, JsonNode data, int collisions);
 }

@@ -17,7 +17,7 @@ public final class RevisionData {
 
   private RevisionData() {}
 
-  /** In the very bytes of Kubernetes: by them kubectl sees that a set has a template already. */
+  /** Encodes a template byte for byte as Kubernetes does, because kubectl compares revisions by their bytes. */
   static JsonNode of(PodTemplateSpec template) {
     var written = template.copy();
     written.tree().put(DIRECTIVE, "replace");
@@ -25,7 +25,7 @@ public final class RevisionData {
     return Trees.sorted(StatefulSet.empty().setSpec(StatefulSetSpec.empty().setTemplate(written)).json());
   }
 
-  /** The template of that time. */
+  /** Decodes the template of a revision. */
   public static PodTemplateSpec template(ControllerRevision revision) {
     var template = StatefulSet.of(revision.data()).spec().template().copy();
     template.tree().remove(DIRECTIVE);

@@ -15,9 +15,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
-/** Maintains the revisions of sets: creates the current one, and deletes old ones. Any thread, one for each set. */
+/** Creates the current revision of a set, and deletes old ones. Thread-safe, with one worker at a time per set. */
 public final class RevisionKeeper {
-  /** Collisions are as rare as hashes are long; a second one in the same pass is for the next pass. */
+  /** Hash collisions are rare, so a second one in the same pass is left to the next pass. */
   private static final int TRIES_MAX = 2;
 
   private final ApiClient client;
@@ -27,11 +27,11 @@ public final class RevisionKeeper {
   private final Naming naming;
 
   /**
-   * Revisions of a set.
+   * The revisions of a set.
    *
-   * @param all in the order of their numbers, {@code newest} included
-   * @param newest says what the set says
-   * @param collisions to be kept in the set's status
+   * @param all all revisions sorted by number, including {@code newest}
+   * @param newest the revision with the set's current template
+   * @param collisions the collision count for the set's status
    */
   public record Revisions(List<ControllerRevision> all, ControllerRevision newest, int collisions) {}
 
@@ -48,7 +48,7 @@ public final class RevisionKeeper {
     orphans.noted(revision);
   }
 
-  /** The set's revisions, with the one that it needs now. */
+  /** Returns the set's revisions, after creating or renumbering the current one if necessary. */
   public Revisions of(RevisionOwner set) {
     var candidates = new ArrayList<>(cached.controlledBy(set.object().uid()));
     candidates.addAll(orphans.in(set.object().namespace()));
@@ -81,7 +81,7 @@ public final class RevisionKeeper {
     return client.update(ControllerRevision.TYPE, old.copy().setRevision(number));
   }
 
-  /** Empty if its name is already used for other content. */
+  /** Creates a revision. Returns nothing if a revision with other content has its name. */
   private List<ControllerRevision> create(ControllerRevision revision) {
     try {
       return List.of(client.create(ControllerRevision.TYPE, revision.namespace(), revision));

@@ -9,7 +9,7 @@ import dev.keelson.orchestrator.types.meta.v1.LabelSelector;
 /**
  * The fields of a DaemonSet or StatefulSet that its revisions depend on.
  *
- * @param collisions how often a hash was met that meant something else
+ * @param collisions the number of hash collisions so far
  */
 public record RevisionOwner(ApiObject object, LabelSelector selector, PodTemplateSpec template, int collisions) {
   public static RevisionOwner of(DaemonSet set) {

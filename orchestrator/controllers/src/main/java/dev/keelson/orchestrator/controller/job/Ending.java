@@ -7,16 +7,16 @@ import dev.keelson.orchestrator.types.core.v1.RestartPolicy;
 import java.util.Optional;
 
 /**
- * The result of a finished job. It is written to the status in two steps: first a condition announces it, then the pods
- * are stopped, then the final condition follows (KEP-3939, KEP-4368).
+ * The result of a finished job. An interim condition records it first, then the pods are stopped, and then the final
+ * condition is written (KEP-3939, KEP-4368).
  */
 record Ending(boolean isFailure, String reason, String message) {
-  /** The condition that announces it. */
+  /** Returns the type of the interim condition. */
   String announcement() {
     return isFailure ? Jobs.FAILURE_TARGET : Jobs.SUCCESS_CRITERIA_MET;
   }
 
-  /** The condition that declares it. */
+  /** Returns the type of the final condition. */
   String declaration() {
     return isFailure ? Jobs.FAILED : Jobs.COMPLETE;
   }
@@ -29,7 +29,7 @@ record Ending(boolean isFailure, String reason, String message) {
     return new Ending(true, reason, message);
   }
 
-  /** Whether the job is over before its pods are looked after; what was announced once stays so. */
+  /** Decides whether the job ends now, before any pods are managed. An interim condition is irrevocable. */
   static Optional<Ending> of(Observed observed, Tally tally) {
     return announced(observed.job())
         .or(() -> byFailurePolicy(observed))
@@ -68,7 +68,7 @@ record Ending(boolean isFailure, String reason, String message) {
         .map(_ -> failed("DeadlineExceeded", "Job was active longer than specified deadline"));
   }
 
-  /** Where containers are started again in place, that counts instead of failed pods. */
+  /** Whether container restarts reach the backoff limit. They count only with restartPolicy OnFailure. */
   private static boolean restartedTooOften(Observed observed) {
     if (observed.job().spec().template().spec().restartPolicy() != RestartPolicy.ON_FAILURE) {
       return false;

@@ -16,11 +16,7 @@ import java.util.Optional;
  * @param rules empty when the job has no policy
  */
 record FailurePolicy(List<PodFailurePolicyRule> rules) {
-  /**
-   * A rule that fits.
-   *
-   * @param message for people: which rule, and why
-   */
+  /** The action of a matching rule, and a message that says which rule matched and why. */
   record Match(PodFailurePolicyAction action, String message) {}
 
   static FailurePolicy of(Job job) {

@@ -15,12 +15,12 @@ final class Finalizer {
     this.client = client;
   }
 
-  /** Takes the finalizer off this very pod; that the pod is gone is as good. */
+  /** Removes the finalizer from the pod with this UID. A deleted pod counts as success. */
   void release(JobPod pod) {
     try {
       client.patch(Pod.TYPE, ObjectKey.of(pod.object()), Patch.strategic(releasing(pod)));
     } catch (Refusal refusal) {
-      // Another pod under its name has another uid, which the patch may not change.
+      // INVALID means that the name now belongs to a pod with another UID.
       if (refusal.reason() != Reason.NOT_FOUND && refusal.reason() != Reason.INVALID) {
         throw refusal;
       }

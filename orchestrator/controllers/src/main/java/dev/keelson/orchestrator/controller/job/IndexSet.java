@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 
 /**
  * A set of completion indexes. As text, it is sorted, with ranges for three or more in a row: {@code 0,1,3-7}. It is
- * kept as ranges, because users choose the indexes: a bit for each could take 256 MB.
+ * kept as ranges, because users choose the indexes: a bit for each could take 256 MB. Immutable.
  */
 final class IndexSet {
   static final IndexSet NONE = new IndexSet(List.of());
@@ -25,7 +25,7 @@ final class IndexSet {
     }
   }
 
-  /** By their first index. No two overlap or touch. */
+  /** The ranges by their first index. No two overlap or touch. */
   private final NavigableMap<Integer, Range> ranges = new TreeMap<>();
 
   private IndexSet(List<Range> parts) {
@@ -37,7 +37,7 @@ final class IndexSet {
     });
   }
 
-  /** Reads what this program wrote into a status; indexes from {@code limit} on and nonsense are left out. */
+  /** Parses the text form. Skips malformed parts and indexes from {@code limit} on. */
   static IndexSet parse(String text, int limit) {
     var parts = new ArrayList<Range>();
     for (var range : text.split(",", -1)) {
@@ -92,7 +92,7 @@ final class IndexSet {
     return ranges.values().stream().mapToInt(range -> range.last() - range.first() + 1).sum();
   }
 
-  /** The lowest that are not in here: so many at most, all below the limit. */
+  /** Returns up to {@code count} of the lowest indexes below {@code limit} that are not in this set. */
   List<Integer> missing(int count, int limit) {
     var free = new ArrayList<Integer>();
     for (long next = firstMissingFrom(0); next < limit && free.size() < count; next = firstMissingFrom(next + 1)) {

@@ -12,11 +12,11 @@ import java.util.stream.Collectors;
 /**
  * The state of a job's completion indexes.
  *
- * @param before those that the status names as completed
- * @param succeeded those and the ones that have succeeded since
- * @param failed for good; empty unless the job limits failures by index
- * @param awaiting the last failed pod of indexes that have no other pod; it keeps its finalizer until it is replaced,
- *     since it says how often its index has failed. Only where failures are limited by index
+ * @param before the completed indexes in the status
+ * @param succeeded {@code before} plus the indexes that have succeeded since
+ * @param failed the permanently failed indexes; empty without {@code backoffLimitPerIndex}
+ * @param awaiting with {@code backoffLimitPerIndex}, the last failed pod of each index that has no other pod. It keeps
+ *     its finalizer until it is replaced, because it holds the failure count of its index
  */
 record IndexTally(IndexSet before, IndexSet succeeded, Optional<IndexSet> failed, Map<Integer, JobPod> awaiting) {
   static final IndexTally NONE = new IndexTally(IndexSet.NONE, IndexSet.NONE, Optional.empty(), Map.of());
@@ -90,7 +90,7 @@ record IndexTally(IndexSet before, IndexSet succeeded, Optional<IndexSet> failed
     return pod.earlierFailures() + pod.earlierIgnoredFailures();
   }
 
-  /** The pause before an index is tried again; by its own failures only. */
+  /** Returns the backoff of an index, based only on its own failures. */
   JobBackoff backoff(int index) {
     return Optional.ofNullable(awaiting.get(index))
         .map(pod -> new JobBackoff(failures(pod) + 1, pod.endedAt()))

@@ -7,7 +7,7 @@ import dev.keelson.orchestrator.object.ObjectKey;
 import dev.keelson.orchestrator.types.batch.v1.Job;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Executes plans: creates and deletes pods, and records which changes to expect in the cache. */
+/** Creates and deletes pods as a {@link JobPlan} says, and records expectations for them. Thread-safe. */
 final class JobActions {
   private final PodWriter pods;
   private final Finalizer finalizer;

@@ -10,8 +10,8 @@ import java.util.stream.Stream;
 /**
  * The delay before a job replaces failed pods: 10 s, doubled with each failure since the last success.
  *
- * @param failures since the last success
- * @param lastFailure meaningless without failures
+ * @param failures the number of failures since the last success
+ * @param lastFailure the time of the last failure, if there was one
  */
 record JobBackoff(int failures, Instant lastFailure) {
   static final JobBackoff NONE = new JobBackoff(0, Instant.EPOCH);
@@ -30,7 +30,7 @@ record JobBackoff(int failures, Instant lastFailure) {
     return backoff;
   }
 
-  /** Zero when pods may be created now. */
+  /** Returns the remaining delay; zero if pods may be created now. */
   Duration remaining(Instant now) {
     if (failures == 0) {
       return Duration.ZERO;

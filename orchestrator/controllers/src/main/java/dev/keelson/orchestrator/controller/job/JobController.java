@@ -18,7 +18,7 @@ import java.time.InstantSource;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The controller of Jobs: runs pods until enough of them have succeeded, or too many have failed. */
+/** Runs a Job's pods until enough have succeeded, or too many have failed. Runs on ControlLoop workers. */
 public final class JobController implements Controller {
   private final Lister<Job> jobs;
   private final EventRecorder events;
@@ -62,7 +62,7 @@ public final class JobController implements Controller {
       pods.expectations().forget(key);
       return Outcome.SETTLED;
     }
-    // An end that the cache does not show yet stays remembered: an earlier version of the job would want pods again.
+    // Use the last write if the cache lags behind: a stale version of a finished job would create pods again.
     var job = memory.newest(cached.get());
     return Jobs.isFinished(job) || Jobs.isManagedElsewhere(job) ? Outcome.SETTLED : pass(job);
   }
@@ -83,7 +83,7 @@ public final class JobController implements Controller {
         .or(() -> unreleased));
   }
 
-  /** An end that was decided waits until all pods are deleted; one that was reached, until none is active. */
+  /** Returns the job's result, but only when no pod is active and the cache shows all earlier writes. */
   private static Optional<Ending> ending(Observed observed, Tally tally, JobPlan plan, PlanProgress work) {
     int active = tally.active().size() + work.created() - work.deleted();
     if (active > 0 || !observed.caughtUp()) {

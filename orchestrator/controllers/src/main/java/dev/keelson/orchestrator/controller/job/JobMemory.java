@@ -10,10 +10,10 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Writes that may not be in the cache yet, and the retry delay of each job. It may be lost: after a restart, the server
- * is asked, and delays start again.
+ * Remembers writes that may not be in the cache yet, and the backoff of each unfinished job. After a restart, pods are
+ * read from the API server and backoffs start again.
  *
- * <p>Used only by the worker of a job's key; contains no more entries than unfinished jobs and their pods.
+ * <p>Thread-safe. One controller worker at a time handles a job, and its concurrent requests record released pods.
  */
 final class JobMemory {
   private final Map<ObjectKey, Job> written = new ConcurrentHashMap<>();
@@ -22,7 +22,7 @@ final class JobMemory {
   private final Set<ObjectKey> trusted = ConcurrentHashMap.newKeySet();
 
   /**
-   * The job as it was last written, if the cache has not come that far. A write is forgotten once the cache has it:
+   * Returns the job as last written, if that is newer than the cached one. A write is forgotten once the cache has it:
    * after a restore of the store, it would hide the restored job, and every write of the status would conflict.
    */
   Job newest(Job cached) {
@@ -31,7 +31,7 @@ final class JobMemory {
         .orElse(cached);
   }
 
-  /** Versions that the API server gives can be compared (KEP-5504). */
+  /** Returns the resourceVersion as a number, which may be compared (KEP-5504). */
   private static long version(Job object) {
     return Long.parseLong(object.metadata().resourceVersion());
   }
@@ -40,12 +40,12 @@ final class JobMemory {
     written.put(ObjectKey.of(job), job);
   }
 
-  /** The pod has lost its finalizer. */
+  /** Records that a pod's finalizer was removed. */
   void released(ObjectKey job, String uid) {
     released.computeIfAbsent(job, _ -> ConcurrentHashMap.newKeySet()).add(uid);
   }
 
-  /** Pods that have lost their finalizer though these still show it; others are forgotten. */
+  /** Returns the UIDs of released pods that still show their finalizer in {@code pods}, and forgets the others. */
   Set<String> releasedAmong(ObjectKey job, List<JobPod> pods) {
     var known = released.get(job);
     if (known == null) {
@@ -66,8 +66,8 @@ final class JobMemory {
   }
 
   /**
-   * Whether the cache of pods is known to be no older than what the job's status counts. Another program, or the one
-   * that led before, may have counted and released pods that the cache still shows with their finalizer.
+   * Whether the cache of pods is known to be no older than what the job's status counts. The previous leader may have
+   * counted and released pods that the cache still shows with their finalizer.
    */
   boolean trusts(ObjectKey job) {
     return trusted.contains(job);
@@ -81,7 +81,7 @@ final class JobMemory {
     }
   }
 
-  /** The cache shows that the job is gone or finished: what it showed before does not come again. */
+  /** Forgets a job once the cache shows it as deleted or finished, so that no older version can appear. */
   void forget(ObjectKey job) {
     trusted.remove(job);
     written.remove(job);

@@ -13,9 +13,9 @@ import java.util.OptionalInt;
 /**
  * Decides which pods a job creates or deletes now, never both at once. A function of {@link Observed}.
  *
- * @param ending the job is over: no pod is needed any more
- * @param managed whether the number of pods was looked after, so that their number means something
- * @param pause until failed pods may be replaced
+ * @param ending the result, if the job ends now
+ * @param managed whether this pass reconciled the number of pods
+ * @param pause the delay until failed pods may be replaced
  */
 record JobPlan(
     Optional<Ending> ending,
@@ -23,14 +23,14 @@ record JobPlan(
     List<JobPod> deletions,
     List<Creation> creations,
     Optional<Duration> pause) {
-  /** As Kubernetes' own: what takes longer is for the next pass. */
+  /** The same limit as in Kubernetes. Further changes wait for the next pass. */
   static final int CHANGES_PER_PASS_MAX = 500;
 
   /**
-   * A pod to be.
+   * A pod to create.
    *
    * @param index empty unless the job is indexed
-   * @param replaced the failed pod whose failures it goes on counting
+   * @param replaced the failed pod whose failure count it inherits
    */
   record Creation(OptionalInt index, Optional<JobPod> replaced) {}
 
@@ -68,7 +68,7 @@ record JobPlan(
     if (Jobs.isSuspended(job)) {
       return 0;
     }
-    // Without completions, the job is a queue of work: one success is enough.
+    // Without completions, the job is a work queue: one success is enough.
     if (job.spec().completions().isEmpty()) {
       return tally.succeeded() > 0 ? tally.active().size() : Jobs.parallelism(job);
     }
@@ -86,7 +86,7 @@ record JobPlan(
     return surplus;
   }
 
-  /** Pods of indexes that the job does not have, and all but one of each index. */
+  /** Returns the pods with an invalid index, and all but one pod of each valid index. */
   private static List<JobPod> useless(Observed observed, List<JobPod> active) {
     var useless = new ArrayList<JobPod>();
     var byIndex = new HashMap<Integer, List<JobPod>>();
@@ -129,7 +129,7 @@ record JobPlan(
         Optional.empty());
   }
 
-  /** The lowest free indexes: a second pass over a stale cache would collide rather than go on. */
+  /** Creates pods for the lowest free indexes, so that a pass over a stale cache picks the same ones again. */
   private static JobPlan indexed(Observed observed, Tally tally, int count) {
     var indexes = tally.indexes();
     var taken = IndexTally.indexes(tally.active()).plus(indexes.succeeded());

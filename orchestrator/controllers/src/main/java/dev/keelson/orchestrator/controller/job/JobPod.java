@@ -13,7 +13,7 @@ import java.util.OptionalInt;
 
 /** A pod that belongs to a job. */
 record JobPod(Pod object) {
-  /** Keeps a pod that has ended from vanishing before it is counted. */
+  /** Keeps a terminated pod from being deleted before it is counted. */
   static final String FINALIZER = "batch.kubernetes.io/job-tracking";
 
   static final String INDEX = "batch.kubernetes.io/job-completion-index";
@@ -24,7 +24,7 @@ record JobPod(Pod object) {
     return object.uid();
   }
 
-  /** Versions that the API server gives can be compared (KEP-5504). */
+  /** Returns the resourceVersion as a number, which may be compared (KEP-5504). */
   long version() {
     return Long.parseLong(object.metadata().resourceVersion());
   }
@@ -53,17 +53,17 @@ record JobPod(Pod object) {
     return object.status().phase() == PodPhase.FAILED;
   }
 
-  /** Going away, but its containers may still run. */
+  /** Whether the pod is being deleted and its containers may still run. */
   boolean isTerminating() {
     return object.isDeleting() && !PodPhases.isEnded(object);
   }
 
-  /** Empty for pods without a legible index. */
+  /** Returns the completion index; empty if it is missing or malformed. */
   OptionalInt index() {
     return number(INDEX);
   }
 
-  /** How often this index had failed, as far as failures count, before this pod. */
+  /** Returns the counted failures of this index before this pod. */
   int earlierFailures() {
     return number(INDEX_FAILURES).orElse(0);
   }
@@ -82,7 +82,7 @@ record JobPod(Pod object) {
     }
   }
 
-  /** How often its containers were started again while it still counts for something. */
+  /** Returns the container restarts of a pending or running pod; otherwise 0. */
   int restarts() {
     var phase = object.status().phase();
     if (phase != PodPhase.RUNNING && phase != PodPhase.PENDING) {
@@ -100,7 +100,7 @@ record JobPod(Pod object) {
     return sum;
   }
 
-  /** When it ended: as its containers say, else the next best that the object knows. */
+  /** Returns when the last container exited, or the best approximation in the pod's status or metadata. */
   Instant endedAt() {
     return lastContainerEnd()
         .or(this::notReadySince)

@@ -67,9 +67,8 @@ final class JobPods {
   }
 
   /**
-   * The pods as the cache has them, once that is known to be no older than the status, and as long as it shows all that
-   * the status speaks of. Else the server is asked: a pod would be counted twice that was counted and released already,
-   * or that was taken for gone and has yet to come.
+   * Returns the cached pods if the cache is known to be as new as the job's status, and has all uncounted pods.
+   * Otherwise lists them from the API server, because a stale cache could get a pod counted twice.
    */
   private List<JobPod> pods(Job job) {
     var key = ObjectKey.of(job);

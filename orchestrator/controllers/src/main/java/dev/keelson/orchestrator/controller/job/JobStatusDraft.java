@@ -12,10 +12,10 @@ import java.util.TreeSet;
 
 /**
  * The status of a job during a reconciliation. It is written twice: first with the uids of terminated pods, then, when
- * their finalizers are removed, with the new counts. Owned by the reconciliation.
+ * their finalizers are removed, with the new counts. One controller worker uses an instance.
  */
 final class JobStatusDraft {
-  /** Uids written down at a time: about 20 KB, and no job keeps the others waiting. */
+  /** The maximum number of UIDs per write: about 20 KB, so that one job does not delay the others. */
   static final int UNCOUNTED_MAX = 500;
 
   private final Observed observed;
@@ -28,9 +28,7 @@ final class JobStatusDraft {
   private boolean full;
 
   /**
-   * Opens the books.
-   *
-   * @param work what was done about the plan
+   * @param work the executed part of the plan
    */
   JobStatusDraft(Observed observed, Tally tally, Optional<Ending> ending, PlanProgress work) {
     this.observed = observed;
@@ -56,13 +54,13 @@ final class JobStatusDraft {
     return releasable;
   }
 
-  /** Takes note that these pods have no finalizer any more. */
+  /** Counts these pods, whose finalizers have been removed. */
   void released(Set<String> uids) {
     tracked.removeAll(uids);
     settle();
   }
 
-  /** Declares the job finished if it is over and nothing of it is left to wait for. */
+  /** Adds the final condition if the job has ended, all pods are counted, and none is terminating. */
   Optional<Ending> declare() {
     if (full || !uncounted.isEmpty() || status.terminating().orElse(0) > 0) {
       return Optional.empty();
@@ -85,7 +83,7 @@ final class JobStatusDraft {
     }
   }
 
-  /** Moves pods without finalizer into the counters. */
+  /** Moves pods without a finalizer from the uncounted lists into the counters. */
   private void settle() {
     var left = uncounted.among(tracked);
     status.setSucceeded(status.succeeded() + uncounted.succeeded().size() - left.succeeded().size())
@@ -128,7 +126,7 @@ final class JobStatusDraft {
     return Jobs.isFailure(observed.job(), pod) && !awaits;
   }
 
-  /** A success of an index is known by the index: no uid is needed to count it once. */
+  /** Records a success. An indexed job needs no UID for that, because an index counts only once. */
   private void success(JobPod pod, List<String> succeeded, Set<Integer> indexes) {
     if (!Jobs.isIndexed(observed.job())) {
       if (!uncounted.succeeded().contains(pod.uid())) {

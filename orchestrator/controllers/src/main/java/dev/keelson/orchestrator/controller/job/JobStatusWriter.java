@@ -13,7 +13,7 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Writes the status of a job in order: first the uids of terminated pods, then the removal of their finalizers, then
- * the counts.
+ * the counts. The controller's workers share one instance.
  */
 final class JobStatusWriter {
   private final ApiClient client;
@@ -31,10 +31,10 @@ final class JobStatusWriter {
   }
 
   /**
-   * Closes a pass.
+   * Writes the results of a pass.
    *
-   * @param cached the job as it was when the pass began; each write names the version before it
-   * @return why some pod could not be released
+   * @param cached the job at the start of the pass, whose resourceVersion is the precondition of the first write
+   * @return the error, if a pod could not be released
    */
   Optional<RuntimeException> close(Job cached, JobStatusDraft draft, JobBackoff backoff) {
     var key = ObjectKey.of(cached);

@@ -14,11 +14,11 @@ public final class Jobs {
   public static final String FAILED = "Failed";
   static final String SUSPENDED = "Suspended";
 
-  /** Decided to fail or succeed; the final condition follows when nothing of the job is left to wait for. */
+  /** An interim condition, like the next one. The final condition follows when all pods have terminated. */
   static final String FAILURE_TARGET = "FailureTarget";
   static final String SUCCESS_CRITERIA_MET = "SuccessCriteriaMet";
 
-  /** Other values of {@code spec.managedBy} mean: another controller sees to it (KEP-4368). */
+  /** Any other value of {@code spec.managedBy} means that another controller manages the job (KEP-4368). */
   private static final String THIS_CONTROLLER = "kubernetes.io/job-controller";
 
   private Jobs() {}
@@ -52,12 +52,12 @@ public final class Jobs {
     return job.spec().backoffLimit().orElse(6);
   }
 
-  /** Whether a pod that is going away is replaced only when it has really ended. */
+  /** Whether a terminating pod is replaced only after it has terminated. */
   static boolean waitsForEnd(Job job) {
     return job.spec().podReplacementPolicy() == PodReplacementPolicy.FAILED || job.spec().hasPodFailurePolicy();
   }
 
-  /** A pod that vanishes counts as failed, unless the job waits for what becomes of it. */
+  /** Whether the pod counts as failed. A terminating pod does, unless the job waits for its final phase. */
   static boolean isFailure(Job job, JobPod pod) {
     return pod.hasFailed() || (!waitsForEnd(job) && pod.object().isDeleting() && !pod.hasSucceeded());
   }
@@ -67,7 +67,7 @@ public final class Jobs {
     return job.status().startTime().isEmpty() && job.status().condition(SUSPENDED).isEmpty();
   }
 
-  /** The same job, begun: a suspended one begins when it is resumed. */
+  /** Returns the job with a start time. A suspended job gets it when it is resumed. */
   static Job started(Job job, Instant now) {
     if (isSuspended(job) || job.status().startTime().isPresent()) {
       return job;
@@ -77,7 +77,7 @@ public final class Jobs {
     return started;
   }
 
-  /** When its time is over; empty without a limit, and for a suspended job until it is resumed. */
+  /** Returns the active deadline; empty if there is none, or while the job is suspended. */
   static Optional<Instant> deadline(Job job) {
     var seconds = job.spec().activeDeadlineSeconds();
     return isSuspended(job) || job.status().isTrue(SUSPENDED) || seconds.isEmpty()

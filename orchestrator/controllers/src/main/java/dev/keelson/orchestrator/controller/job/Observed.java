@@ -9,8 +9,8 @@ import java.util.stream.Collectors;
 /**
  * The input of a reconciliation.
  *
- * @param released uids of pods whose finalizer this program has removed, though {@code pods} may still show it
- * @param backoff as of the pods that were counted before
+ * @param released uids of pods whose finalizer this controller has removed, though {@code pods} may still show it
+ * @param backoff the backoff from the pods that earlier passes counted
  * @param caughtUp whether {@code pods} shows everything that earlier passes created and deleted
  */
 record Observed(Job job, List<JobPod> pods, Set<String> released, JobBackoff backoff, boolean caughtUp, Instant now) {

@@ -5,7 +5,7 @@ import java.util.Optional;
 /**
  * How much of a plan was executed.
  *
- * @param failure why it was not more
+ * @param failure the error that stopped the execution
  */
 record PlanProgress(int created, int deleted, int deletedReady, Optional<RuntimeException> failure) {
   static final PlanProgress NONE = new PlanProgress(0, 0, 0, Optional.empty());

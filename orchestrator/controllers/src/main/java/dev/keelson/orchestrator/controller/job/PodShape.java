@@ -10,7 +10,7 @@ import dev.keelson.orchestrator.types.core.v1.Pod;
 final class PodShape {
   private static final String VARIABLE = "JOB_COMPLETION_INDEX";
 
-  /** A generated name is cut to this length before five letters follow (apiserver's names). */
+  /** The API server truncates generateName to this length before it appends five characters. */
   private static final int PREFIX_CHARACTERS_MAX = 58;
 
   private PodShape() {}
@@ -54,7 +54,7 @@ final class PodShape {
     }
   }
 
-  /** The pod continues with the failure count of the one that it replaces. */
+  /** Annotates the pod with the failure counts of its index, including the pod that it replaces. */
   private static void countFailures(Pod pod, Job job, JobPlan.Creation creation) {
     int counted = 0;
     int ignored = 0;

@@ -14,8 +14,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Removes the finalizers of pods whose job is deleted or finished. Nobody would count them, and they could never be
- * deleted.
+ * Removes the finalizers of pods whose job is deleted or finished. Otherwise these pods could never be deleted. Runs on
+ * ControlLoop workers.
  */
 public final class StrayPodController implements Controller {
   private final ApiClient client;
@@ -52,7 +52,7 @@ public final class StrayPodController implements Controller {
     return Outcome.SETTLED;
   }
 
-  /** Whether it waits for a job that the cache does not show, or shows as finished. */
+  /** Whether the pod has the finalizer although its job is missing or finished in the cache. */
   private boolean isStray(Pod pod) {
     if (!new JobPod(pod).isTracked()) {
       return false;
@@ -67,7 +67,7 @@ public final class StrayPodController implements Controller {
         .orElse(true);
   }
 
-  /** The cache of jobs may be behind that of pods. */
+  /** Confirms with the API server, because the job cache may lag behind the pod cache. */
   private boolean isReallyStray(Pod pod) {
     return OwnerReferences.controllerKey(pod, Job.TYPE)
         .map(key -> isOver(pod, client.find(Job.TYPE, key)))

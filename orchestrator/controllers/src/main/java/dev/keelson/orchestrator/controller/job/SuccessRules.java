@@ -8,7 +8,7 @@ import java.util.Optional;
 final class SuccessRules {
   private SuccessRules() {}
 
-  /** The sentence of the first rule that is met. */
+  /** Returns the message for the first rule that is met. */
   static Optional<String> met(Job job, IndexSet succeeded) {
     var rules = job.spec().successPolicy().rules();
     for (int at = 0; at < rules.size() && succeeded.total() > 0; at++) {

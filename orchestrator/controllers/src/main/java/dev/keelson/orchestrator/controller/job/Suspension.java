@@ -28,7 +28,7 @@ enum Suspension {
     return message;
   }
 
-  /** Updates the status if it differs. A suspended job has no start time, and gets its whole time again. */
+  /** Updates the status if it differs. A suspended job has no start time, so its deadline restarts on resume. */
   static Optional<Suspension> write(JobStatus status, boolean suspended, Instant now) {
     if (status.isTrue(Jobs.SUSPENDED) == suspended) {
       return Optional.empty();

@@ -8,10 +8,10 @@ import java.util.function.Predicate;
 /**
  * The number of a job's pods in each state.
  *
- * @param terminating pods that are going away but have not ended
- * @param succeeded all that ever succeeded, counted or not; for an indexed job, indexes that have
- * @param failed all that ever failed, as far as failures count
- * @param backoff with the pods that have ended since
+ * @param terminating the pods that are being deleted but have not terminated
+ * @param succeeded all pods that ever succeeded, counted or not; for an indexed job, the succeeded indexes
+ * @param failed all pods that ever failed, except those that the failure policy ignores
+ * @param backoff the backoff, including newly terminated pods
  */
 record Tally(
     List<JobPod> active, int terminating, int succeeded, int failed, IndexTally indexes, JobBackoff backoff) {
@@ -35,12 +35,12 @@ record Tally(
     return (int) active.stream().filter(JobPod::isReady).count();
   }
 
-  /** Whether the job has what it wants; a queue of work, once its last pod has ended. */
+  /** Whether enough pods have succeeded. A job without {@code completions} needs one. */
   boolean isEnough(Job job) {
     return succeeded >= job.spec().completions().orElse(1);
   }
 
-  /** Pods of this kind that are in no book yet. */
+  /** Returns the matching pods that the status neither counts nor lists yet. */
   private static List<JobPod> fresh(Observed observed, List<String> known, Predicate<JobPod> kind) {
     var uids = new HashSet<>(known);
     var job = observed.job();

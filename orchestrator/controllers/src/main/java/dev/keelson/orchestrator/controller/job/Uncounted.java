@@ -39,13 +39,13 @@ record Uncounted(List<String> succeeded, List<String> failed) {
     return all;
   }
 
-  /** Those that still have their finalizer. */
+  /** Returns only the pods that still have their finalizer. */
   Uncounted among(Set<String> tracked) {
     return new Uncounted(
         succeeded.stream().filter(tracked::contains).toList(), failed.stream().filter(tracked::contains).toList());
   }
 
-  /** Empty lists are left out, the object is not. */
+  /** Writes the field even if both lists are empty. */
   void writeTo(JobStatus status) {
     status.editUncountedTerminatedPods().setSucceeded(succeeded).setFailed(failed).omitEmpty();
   }

@@ -11,12 +11,12 @@ import java.util.TreeSet;
 import java.util.function.Supplier;
 
 /**
- * Decides whether one machine is dead, from what one server observes. No I/O; any thread.
+ * Decides whether one machine is dead, from what one server observes. Does no I/O. Thread-safe.
  *
  * <p>A machine is dead if it is silent now, another machine confirms that, and it has shown no sign of life since. A
- * sign of life only begins a new inquiry. The past decides nothing but the time that this takes: a second if the
- * machine responded just before, and otherwise the time in which it would have sent a heartbeat, because a firewall
- * may hide a healthy machine from all probes.
+ * sign of life starts a new inquiry, which is a round of probes by other machines. The verdict takes a second if the
+ * machine responded just before. Otherwise it waits for a missed heartbeat, because a firewall may hide a healthy
+ * machine from all probes.
  */
 public final class LossDetector {
   private static final Duration SILENCE_MIN = Duration.ofSeconds(1);
@@ -27,10 +27,10 @@ public final class LossDetector {
   /** If a confirmation takes longer, the network has failed, and machines will return one after the other. */
   private static final Duration SUDDEN_MAX = Duration.ofSeconds(10);
 
-  /** For a heartbeat that is late. */
+  /** The allowance for a late heartbeat. */
   private static final Duration HEARTBEAT_MARGIN = Duration.ofSeconds(5);
 
-  /** The evidence. */
+  /** The verdict that a machine is dead, with the peers that confirmed its silence. */
   public record Loss(List<String> confirmedBy) {}
 
   private final Time time;
@@ -54,7 +54,7 @@ public final class LossDetector {
     this.listeningNanos = time.monotonicNanos();
   }
 
-  /** Takes the result of this server's own probe. */
+  /** Records the result of this server's own probe. */
   public synchronized void probed(Reachability result) {
     long now = time.monotonicNanos();
     if (result == Reachability.SILENT && own != Reachability.SILENT) {
@@ -75,12 +75,12 @@ public final class LossDetector {
     confirmedBy.clear();
   }
 
-  /** This server begins to receive heartbeats, which only the leader does. */
+  /** Records that this server begins to receive heartbeats, which only the leader does. */
   public synchronized void listening() {
     listeningNanos = time.monotonicNanos();
   }
 
-  /** The node's agent has written to the API. */
+  /** Records that the node's agent has written to the API. */
   public synchronized void heartbeat() {
     if (!confirmedBy.isEmpty()) {
       respondedNanos = OptionalLong.empty();
@@ -89,12 +89,12 @@ public final class LossDetector {
     beginInquiry();
   }
 
-  /** The number of the inquiry, while other machines should be asked to probe. */
+  /** Returns the number of the current inquiry; empty unless other machines should probe. */
   public synchronized OptionalLong inquiry() {
     return own == Reachability.SILENT ? OptionalLong.of(inquiry) : OptionalLong.empty();
   }
 
-  /** Takes the result of another machine's probe. */
+  /** Records the result of another machine's probe. */
   public synchronized void answered(long number, String peer, Reachability result) {
     if (number != inquiry || own != Reachability.SILENT) {
       return;
@@ -124,7 +124,7 @@ public final class LossDetector {
     return isOlder(Math.max(confirmedNanos, listeningNanos), heartbeatPeriod.get().plus(HEARTBEAT_MARGIN));
   }
 
-  /** Whether the machine may be dead: it is silent, and has shown no sign of life since, or is lost all the same. */
+  /** Whether the machine may be dead: it is silent, and has shown no sign of life since, or was found dead anyway. */
   public synchronized boolean isSilent() {
     return own == Reachability.SILENT && (!aliveDuringSilence || loss().isPresent());
   }

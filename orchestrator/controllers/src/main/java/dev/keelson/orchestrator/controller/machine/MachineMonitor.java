@@ -30,28 +30,28 @@ import org.slf4j.LoggerFactory;
 public final class MachineMonitor implements MachineStates, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(MachineMonitor.class);
 
-  /** Short, because silence only starts an inquiry. */
+  /** The probe timeout for a responsive machine. It is short, because silence only starts an inquiry. */
   private static final Duration FIRST_PROBE = Duration.ofMillis(250);
 
-  /** Includes the kernel's first retransmission. */
+  /** The timeout of further probes, which allows for the kernel's first retransmission. */
   private static final Duration PROBE = Duration.ofMillis(1_100);
 
-  /** Between probes of a machine that refuses connections, for example while its agent restarts. */
+  /** The probe interval for a machine that refuses connections, for example while its agent restarts. */
   private static final Duration PERIOD = Duration.ofSeconds(1);
 
-  /** Between probes of a machine that has been silent for a while. */
+  /** The probe interval for a machine that has been silent for a while. */
   private static final Duration SLOW_PERIOD = Duration.ofSeconds(2);
 
   /** Lengthens the time between inquiries when many machines are silent, so that their rate is bounded. */
   private static final Duration PAUSE_PER_SILENT_MACHINE = Duration.ofMillis(100);
 
-  /** A loss of this age has had its consequences, and is checked only rarely. */
+  /** A loss of this age has already been handled, and is rechecked only rarely. */
   private static final Duration OLD_LOSS = Duration.ofMinutes(2);
   private static final Duration OLD_LOSS_PAUSE = Duration.ofSeconds(30);
 
   private static final int PEERS = 3;
 
-  /** More, because the request also makes an agent leave the API server on the silent machine. */
+  /** More peers probe a silent server, because the request also makes their agents switch to another server. */
   private static final int PEERS_FOR_SERVER = 50;
 
   private final Peers peers;
@@ -87,7 +87,7 @@ public final class MachineMonitor implements MachineStates, AutoCloseable {
     this.time = time;
   }
 
-  /** For an informer of nodes. */
+  /** Starts or stops monitoring a machine. The node informer calls it. */
   public void nodeChanged(Optional<Node> before, Optional<Node> after) {
     nodes.addAndGet((after.isPresent() ? 1 : 0) - (before.isPresent() ? 1 : 0));
     var node = after.or(() -> before).orElseThrow();

@@ -3,7 +3,7 @@ package dev.keelson.orchestrator.controller.machine;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** What this server knows about the machines of nodes. Any thread; never blocks. */
+/** What this server knows about the machines of nodes. Thread-safe, and never blocks. */
 public interface MachineStates {
   Optional<LossDetector.Loss> loss(String node);
 

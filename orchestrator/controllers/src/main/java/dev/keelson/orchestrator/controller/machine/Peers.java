@@ -7,7 +7,7 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.function.Consumer;
 
-/** A server's access to other machines. Any thread; blocks. */
+/** A server's access to other machines. Thread-safe; the methods block. */
 public interface Peers {
   /** Reports the result of a probe, and returns when the connection, if there is one, breaks. */
   void watch(InetSocketAddress address, Duration limit, Consumer<Reachability> result);

@@ -16,14 +16,11 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.stream.Stream;
 
-/** Deletes the content of a namespace that is being deleted, and then removes the finalizer in its spec. */
+/** Deletes the content of a terminating namespace, then removes its finalizer. Runs on ControlLoop workers. */
 public final class NamespaceController implements Controller {
   private static final String FINALIZER = "kubernetes";
 
-  /**
-   * For that long, a server may not know that a namespace is being deleted, and still create objects in it; the same as
-   * in Kubernetes.
-   */
+  /** The delay before deleting content, as in Kubernetes. Until then, an API server may still admit new objects. */
   private static final Duration HEARSAY = Duration.ofSeconds(5);
 
   private final ApiClient client;
@@ -56,7 +53,7 @@ public final class NamespaceController implements Controller {
     sources.on(Pod.TYPE, pod -> lastOf(pod.namespace()));
   }
 
-  /** Namespaces mostly wait for their pods: that the last one is gone need not be found out by looking. */
+  /** Returns the key of a terminating namespace once its last pod is gone, which avoids waiting for the next poll. */
   private Stream<ObjectKey> lastOf(String namespace) {
     var key = ObjectKey.of(namespace);
     boolean empty = namespaces.get(key).filter(Namespace::isDeleting).isPresent()

@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Deletes the pods of a namespace, then everything else, and counts what remains. */
+/** Deletes the pods of a namespace, then the rest, and counts what remains. Each call uses its own instance. */
 final class NamespaceDeletion {
   /** Keeps a pass short even in a large namespace: the rest is counted and deleted by the next pass. */
   private static final int DELETIONS_PER_RESOURCE_MAX = 2_000;
@@ -59,7 +59,7 @@ final class NamespaceDeletion {
       if (found.isEmpty()) {
         return;
       }
-      // One that may not go, as a webhook may say, does not hold the others back.
+      // A rejected deletion, for example by a webhook, does not block the others.
       failures.addAll(found.stream().filter(object -> !object.isDeleting()).limit(DELETIONS_PER_RESOURCE_MAX)
           .flatMap(object -> refusal(type, object).stream()).toList().stream().limit(1).toList());
       count(type, list(type));
@@ -74,7 +74,7 @@ final class NamespaceDeletion {
     return client.list(type, Selection.of(namespace)).items().stream().map(ApiObject::of).toList();
   }
 
-  /** Why the object could not be deleted; empty when it is on its way. */
+  /** Deletes the object, and returns the error message if that is rejected. */
   private Optional<String> refusal(ResourceType type, ApiObject object) {
     try {
       client.deleteIfThere(type, ObjectKey.of(object), Deletion.background());

@@ -6,9 +6,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.stream.Collectors;
 
-/**
- * Computes the conditions of a namespace that is being deleted, with the messages of Kubernetes' namespace controller.
- */
+/** Computes the conditions of a terminating namespace, with the same messages as Kubernetes. */
 final class NamespacePlan {
   private NamespacePlan() {}
 
@@ -33,7 +31,7 @@ final class NamespacePlan {
             "ContentHasNoFinalizers", "All content-preserving finalizers finished"));
   }
 
-  /** How long to wait before looking again: half of what it takes, as it often takes less. */
+  /** Returns the delay until the next pass: half the estimate, because deletion is often faster. */
   static Duration pause(RemainingContent remainingContent) {
     return remainingContent.estimate().dividedBy(2).plusSeconds(1);
   }

@@ -9,8 +9,8 @@ import java.util.TreeMap;
 /**
  * The objects that remain in a namespace after their deletion was requested.
  *
- * @param undiscovered why groups of resources are unknown, by group and version: there may be more
- * @param failures why something could not be deleted
+ * @param undiscovered the discovery errors by group and version; these groups may hold more objects
+ * @param failures the messages of failed deletions
  * @param resources how many objects are left, by {@code PLURAL.GROUP}
  * @param finalizers how many objects each finalizer holds back
  * @param estimate how long it will take until the rest is gone; zero when nothing is known

@@ -5,7 +5,10 @@ import java.math.BigInteger;
 import java.util.BitSet;
 import java.util.OptionalInt;
 
-/** The equal parts of a range of addresses, and which of them are taken. One thread. */
+/**
+ * Divides an IP range into equal subnets, and tracks which are allocated. Only the single worker of
+ * {@link NodeAddressesController} uses it.
+ */
 final class CidrSet {
   private final IpNumber base;
   private final int partLength;
@@ -15,10 +18,10 @@ final class CidrSet {
   private int next;
 
   /**
-   * All free.
+   * Creates a set in which all subnets are free.
    *
-   * @param range such as {@code 10.244.0.0/16}
-   * @param partLength of each part's prefix, such as 24
+   * @param range a CIDR such as {@code 10.244.0.0/16}
+   * @param partLength the prefix length of each subnet, such as 24
    */
   CidrSet(String range, int partLength) {
     int slash = range.indexOf('/');
@@ -35,7 +38,7 @@ final class CidrSet {
     return base.isSix();
   }
 
-  /** The next free part after the one that was taken last: what was given back rests a while. */
+  /** Allocates the next free subnet round-robin, so that a released subnet is not reused at once. */
   OptionalInt take() {
     int free = taken.nextClearBit(next);
     if (free >= parts) {
@@ -49,7 +52,7 @@ final class CidrSet {
     return OptionalInt.of(free);
   }
 
-  /** Marks all parts that overlap with a range; none if it is outside. */
+  /** Marks all subnets that overlap with a range as allocated. */
   void occupy(String cidr) {
     mark(cidr, true);
   }
@@ -60,9 +63,9 @@ final class CidrSet {
   }
 
   /**
-   * Never gives parts that overlap with a range, unless there are no others. Called before the first part is taken.
+   * Excludes the subnets that overlap with a range, unless that would leave none. Called before any allocation.
    *
-   * @return whether there are others
+   * @return whether the range was excluded
    */
   boolean reserve(String cidr) {
     occupy(cidr);
@@ -91,7 +94,7 @@ final class CidrSet {
     taken.set(part(start), part(last.add(BigInteger.ONE.shiftLeft(base.bits() - partLength))), isTaken);
   }
 
-  /** In which part an address lies, counted from the first; the ends for what lies elsewhere. */
+  /** Returns the index of the subnet at an offset from the base address, clamped to the range. */
   private int part(BigInteger offset) {
     return offset.shiftRight(base.bits() - partLength).max(BigInteger.ZERO).min(BigInteger.valueOf(parts)).intValue();
   }

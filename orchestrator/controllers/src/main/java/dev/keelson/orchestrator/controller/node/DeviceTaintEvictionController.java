@@ -27,9 +27,12 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
-/** Deletes the pods of a claim that does not tolerate a NoExecute taint of one of its devices, or no longer. */
+/**
+ * Deletes the pods of a claim if one of its devices has a NoExecute taint that it does not, or no longer, tolerate.
+ * Runs on ControlLoop workers.
+ */
 public final class DeviceTaintEvictionController implements Controller {
-  /** Longer tolerations are cut, so that the time of their end can be computed. */
+  /** The cap on tolerationSeconds, which keeps the expiry time from overflowing. */
   private static final long SECONDS_MAX = Duration.ofDays(36_500).toSeconds();
 
   private final InstantSource clock;
@@ -93,7 +96,7 @@ public final class DeviceTaintEvictionController implements Controller {
         .filter(pod -> PodClaims.isReserved(claim, pod) && Pods.isActive(pod) && !pod.spec().nodeName().isEmpty());
   }
 
-  /** For each taint of an allocated device, when the claim stops tolerating it. */
+  /** Returns when the claim stops tolerating each taint of an allocated device. */
   private Stream<Instant> ends(DeviceRequestAllocationResult result, List<String> nodes) {
     var tolerations = new ListView<>(result.tolerations().json(), Toleration.VALUES);
     return tainted.stream().flatMap(key -> slices.get(key).stream())

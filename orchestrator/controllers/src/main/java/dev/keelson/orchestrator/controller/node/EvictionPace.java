@@ -6,11 +6,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Limits the rate at which pods are evicted from failed nodes, for each zone. Any thread. */
+/** Limits the rate at which pods are evicted from failed nodes, for each zone. Thread-safe. */
 final class EvictionPace {
   private final Map<String, Instant> last = new ConcurrentHashMap<>();
 
-  /** Takes the right to evict one node of its zone, if there is one now. */
+  /** Whether the rate limit of the node's zone allows an eviction now. If so, counts that eviction. */
   boolean mayEvict(Node node, ZoneStates zones, Instant now) {
     var zone = ZoneStates.name(node);
     var interval = zones.evictionInterval(zone);

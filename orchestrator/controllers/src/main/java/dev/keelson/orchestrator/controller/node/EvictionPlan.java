@@ -16,7 +16,7 @@ final class EvictionPlan {
   /** Longer than fencing takes: a ReplicaSet replaces a terminating pod at once, and the old one may still run. */
   private static final long FENCED_SECONDS_MIN = 60;
 
-  /** The answer. */
+  /** How long a pod may stay on its node. */
   sealed interface Stay {
     record ForEver() implements Stay {}
 
@@ -41,7 +41,7 @@ final class EvictionPlan {
     return stay;
   }
 
-  /** The taints by which pods have to go. A node that is ready again is not down, though it may still be called so. */
+  /** Returns the NoExecute taints, ignoring stale not-ready and unreachable taints on a node that is Ready. */
   static List<Taint> taints(Node node) {
     if (node.spec().taints().isEmpty()) {
       return List.of();
@@ -52,7 +52,7 @@ final class EvictionPlan {
         .toList();
   }
 
-  /** For how many seconds; 0 if the taint is not tolerated, empty if it is tolerated without limit. */
+  /** Returns for how many seconds the taint is tolerated: 0 if not at all, empty if without limit. */
   static OptionalLong tolerated(List<Toleration> tolerations, Taint taint) {
     boolean found = false;
     long least = Long.MAX_VALUE;

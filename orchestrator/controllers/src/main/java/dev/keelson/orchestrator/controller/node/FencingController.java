@@ -19,7 +19,10 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
-/** Runs a {@link NodeFencer} for each node that is fenced or has fenced pods. Its keys are the names of nodes. */
+/**
+ * Runs a {@link NodeFencer} for each node that is fenced or has fenced pods. Its keys are the names of nodes. Runs on
+ * ControlLoop workers.
+ */
 public final class FencingController implements Controller {
   public static final String NAME = "fencing";
 
@@ -63,7 +66,7 @@ public final class FencingController implements Controller {
       fencers.remove(key.name());
       return Outcome.SETTLED;
     }
-    // Before the Lease is read, so that its next change wakes this key.
+    // Created before the Lease is read, so that the Lease's next change enqueues this key.
     var fencer = fencers.computeIfAbsent(key.name(),
         _ -> new NodeFencer(context.client(), context.events(), context.clock(), time, this::volumesOf));
     var lease = leases.get(new ObjectKey(Heartbeats.LEASES, key.name())).orElse(Lease.ABSENT);

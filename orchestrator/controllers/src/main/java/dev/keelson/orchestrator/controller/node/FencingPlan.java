@@ -40,12 +40,12 @@ final class FencingPlan {
     return volumes;
   }
 
-  /** A pod that runs without a claim was started by an agent that did not enforce fencing. */
+  /** Whether fencing stops the pod. If it runs unclaimed, its agent did not enforce fencing. */
   private static boolean isStopped(Pod pod) {
     return Fencing.isRequested(pod) && (Fencing.isClaimed(pod) || pod.status().phase() == PodPhase.PENDING);
   }
 
-  /** Otherwise each replacement could be bound to the same node, and be deleted in turn. */
+  /** Whether a replacement avoids the fenced node. If not, each could be bound to it, and be deleted in turn. */
   private static boolean avoidsFencedNodes(Pod pod) {
     return pod.status().isTrue("PodScheduled")
         && pod.spec().tolerations().stream().noneMatch(each -> Taints.tolerates(each, FencedNodes.taint()));

@@ -10,9 +10,9 @@ import java.util.Optional;
 /**
  * The last heartbeat of a node, and when it was noticed.
  *
- * @param reported the heartbeat in its Ready condition, as it is written; empty when it never reported
- * @param renewed the time in its lease, as it is written
- * @param since when either of them was last seen to be another
+ * @param reported the lastHeartbeatTime of the Ready condition; empty if the node never reported
+ * @param renewed the renewTime of the node's Lease
+ * @param since when a change of either was last noticed
  */
 record Heartbeat(String reported, String renewed, Instant since) {
   /**
@@ -24,7 +24,7 @@ record Heartbeat(String reported, String renewed, Instant since) {
     var reported = node.status().condition("Ready").map(NodeCondition::lastHeartbeatTimeText).orElse("");
     var renewed = lease.orElse(Lease.ABSENT).spec().renewTimeText();
     if (before.isEmpty()) {
-      // One that has never reported had its time since it was made.
+      // For a node that has never reported, the grace period counts from its creation.
       var since = reported.isEmpty() && renewed.isEmpty() ? node.metadata().creationTimestamp().orElse(now) : now;
       return new Heartbeat(reported, renewed, since);
     }

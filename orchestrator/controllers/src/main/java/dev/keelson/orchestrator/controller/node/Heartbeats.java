@@ -11,8 +11,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * The last heartbeat of each node, and the resulting state of the zones. Any thread; a lock makes sure that only one
- * thread counts the zones while others wait for the result.
+ * Tracks the last heartbeat of each node, and the resulting state of the zones. Thread-safe: one thread recounts the
+ * zones under a lock while the others wait for the result.
  */
 final class Heartbeats {
   static final String LEASES = "kube-node-lease";
@@ -40,10 +40,7 @@ final class Heartbeats {
         Optional.ofNullable(before), node, leases.get(new ObjectKey(LEASES, key.name())), now)).isSilent(now);
   }
 
-  /**
-   * The zones, counted once a round: to count all nodes again for each that is down would cost as much as there are
-   * nodes, squared.
-   */
+  /** Returns the zone states, cached for half a monitor period. Recounting for each failed node would be quadratic. */
   ZoneStates zones(Instant now) {
     if (isRecent(now)) {
       return zones;
@@ -64,10 +61,7 @@ final class Heartbeats {
     return now.isBefore(zones.at().plus(Limits.MONITOR_PERIOD.dividedBy(2)));
   }
 
-  /**
-   * If this process did not check for a long time, for example because the machine was suspended, it could not have
-   * received heartbeats either.
-   */
+  /** Restarts all grace periods if this process was paused for long, because it could not receive heartbeats then. */
   private void forgiveOwnAbsence(Instant now) {
     if (now.isAfter(zones.at().plus(Limits.MONITOR_GRACE.dividedBy(2)))) {
       byNode.replaceAll((_, last) -> new Heartbeat(last.reported(), last.renewed(), now));

@@ -6,7 +6,8 @@ import java.time.Duration;
 
 /**
  * Counts down a node's fencing lease on the monotonic clock, from when a renewal was first seen. The node counts from
- * when it sent the renewal, which is earlier, so the two clocks need not agree on the time.
+ * when it sent the renewal, which is earlier, so the two clocks need not agree on the time. One controller worker at a
+ * time uses an instance.
  */
 final class LeaseExpiry {
   /** A check that comes this late shows that the server was stalled, and may not have served renewals either. */
@@ -39,7 +40,7 @@ final class LeaseExpiry {
     return renewal.equals(renewal(lease));
   }
 
-  /** Only for a lease that is due. */
+  /** Gives the node more time to renew. Call it only after the lease has expired. */
   void postpone(long now) {
     due = now + REPRIEVE.toNanos();
     expired = false;

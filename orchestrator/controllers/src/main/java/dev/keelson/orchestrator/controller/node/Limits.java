@@ -13,13 +13,13 @@ final class Limits {
   /** {@code --node-startup-grace-period}: for a node that has never reported. */
   static final Duration STARTUP_GRACE = Duration.ofMinutes(1);
 
-  /** {@code --node-eviction-rate}: one node each 10 seconds in a zone that is well. */
+  /** {@code --node-eviction-rate}: one node each 10 seconds in a healthy zone. */
   static final Duration EVICTION_INTERVAL = Duration.ofSeconds(10);
 
-  /** {@code --secondary-node-eviction-rate}: in a large zone of which much is unwell. */
+  /** {@code --secondary-node-eviction-rate}: the interval in a large, partly disrupted zone. */
   static final Duration SLOW_EVICTION_INTERVAL = Duration.ofSeconds(100);
 
-  /** {@code --large-cluster-size-threshold}: smaller zones that are unwell lose no node. */
+  /** {@code --large-cluster-size-threshold}: partly disrupted zones up to this size have no evictions. */
   static final int LARGE_ZONE_NODES = 50;
 
   /** {@code --unhealthy-zone-threshold}. */

@@ -22,7 +22,8 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Sets the node of a dead machine to Unknown, and evicts its stateless pods. In between, the
- * {@link NodeLifecycleController} marks the pods as not ready, and taints the node at Kubernetes' pace.
+ * {@link NodeLifecycleController} marks the pods as not ready, and taints the node at Kubernetes' pace. Runs on
+ * ControlLoop workers.
  */
 public final class MachineLossController implements Controller {
   public static final String NAME = "machine-loss";
@@ -30,7 +31,7 @@ public final class MachineLossController implements Controller {
   /** Time for an agent that still reaches the API to set its node Ready again. */
   private static final Duration EVICTION_DELAY = Duration.ofSeconds(3);
 
-  /** When a network has failed, its machines return one after the other. */
+  /** How long failover stays delayed after a zone recovers, because its machines return one after the other. */
   private static final Duration RETURN_MAX = Duration.ofSeconds(15);
 
   private final ControllerContext context;
@@ -96,7 +97,10 @@ public final class MachineLossController implements Controller {
     return Outcome.SETTLED;
   }
 
-  /** Silent machines count as failed already, so that the first of many is not taken for the only one. */
+  /**
+   * Whether to delay failover because much of the zone is down. Silent machines already count as failed, so that the
+   * first of many failures is not mistaken for the only one.
+   */
   private boolean holdsBack(Node node, Instant now) {
     var zones = ZoneStates.count(
         nodes.all(), each -> each.status().isTrue("Ready") && !machines.isSilent(each.name()), now);

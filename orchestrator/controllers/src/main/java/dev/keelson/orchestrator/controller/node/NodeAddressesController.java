@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Gives each node a part of the addresses of pods ({@code spec.podCIDR}). */
+/** Allocates each node a subnet of the pod IP range ({@code spec.podCIDR}). Runs on a single worker. */
 public final class NodeAddressesController implements Controller {
   private static final Logger LOG = LoggerFactory.getLogger(NodeAddressesController.class);
 
@@ -31,10 +31,10 @@ public final class NodeAddressesController implements Controller {
   private static final int PART_LENGTH = 24;
   private static final int PART_LENGTH_OF_SIX = 64;
 
-  /** Only another node's end frees addresses. */
+  /** The retry interval after allocation fails, because only the deletion of a node frees a subnet. */
   private static final Duration UNTIL_NODES_LEAVE = Duration.ofSeconds(30);
 
-  /** Tells a node's agent the range of all pods. It routes no pod network outside that range. */
+  /** The annotation with the cluster's pod IP range. An agent routes no pod network outside that range. */
   private static final String CLUSTER_CIDR = "keelson.dev/cluster-cidr";
 
   private final ApiClient client;
@@ -44,15 +44,15 @@ public final class NodeAddressesController implements Controller {
   private final List<String> ranges;
   private final ClusterNetwork network;
 
-  /** What each node has, as this has seen or decided. There is one worker. */
+  /** The CIDRs of each node, including allocations that the informer may not show yet. */
   private final Map<ObjectKey, List<String>> given = new HashMap<>();
 
   /**
-   * Hands out parts of /24, and of /64.
+   * Creates a controller that allocates /24 subnets for IPv4 and /64 for IPv6.
    *
-   * @param clusterCidrs such as {@code 10.244.0.0/16}, or one of each family: {@code 10.244.0.0/16,fd00:244::/48}
-   * @param serviceCidrs of which no node gets a part while there are others, in the same form; may be empty
-   * @param network is written along with a node's part, so that its agent never starts in another mode
+   * @param clusterCidrs the pod IP ranges, at most one per family: {@code 10.244.0.0/16,fd00:244::/48}
+   * @param serviceCidrs the Service IP ranges in the same form, which are avoided if possible; may be empty
+   * @param network the settings written together with a node's CIDR, so that its agent never starts in another mode
    */
   public NodeAddressesController(ControllerContext context, String clusterCidrs, String serviceCidrs,
       ClusterNetwork network) {
@@ -65,9 +65,9 @@ public final class NodeAddressesController implements Controller {
   }
 
   /**
-   * Checks ranges before nodes need parts of them.
+   * Validates the ranges before any node needs a subnet.
    *
-   * @throws IllegalArgumentException when they cannot be cut, or are of one family
+   * @throws IllegalArgumentException if a range cannot be divided, or two have the same family
    */
   public static void check(String clusterCidrs, String serviceCidrs) {
     var _ = sets(clusterCidrs, serviceCidrs);
@@ -106,7 +106,7 @@ public final class NodeAddressesController implements Controller {
     sources.onEach(Node.TYPE);
   }
 
-  /** Two workers could give one part twice. */
+  /** Uses one worker, because two could allocate the same subnet. */
   @Override
   public int workers() {
     return 1;
@@ -128,7 +128,7 @@ public final class NodeAddressesController implements Controller {
     return Outcome.SETTLED;
   }
 
-  /** A node with networks from elsewhere gets no annotation: somebody else allocates them, from an unknown range. */
+  /** Annotates the pod IP range, unless the node's CIDRs lie outside it and so come from another allocator. */
   private void annotate(ObjectKey key, Node node) {
     boolean inside = given.getOrDefault(key, List.of()).stream().allMatch(cidr -> IpSyntax.network(cidr).isEmpty()
         && ranges.stream().anyMatch(range -> range.equals(cidr) || IpSyntax.contains(range, cidr)));
@@ -145,7 +145,7 @@ public final class NodeAddressesController implements Controller {
     }
   }
 
-  /** Whether the node has addresses. */
+  /** Marks the node's CIDRs as allocated, and returns whether it has any. */
   private boolean keep(Node node) {
     var spec = node.spec();
     var cidrs = Stream.concat(spec.podCIDRs().stream(), Stream.of(spec.podCIDR()))
@@ -161,7 +161,7 @@ public final class NodeAddressesController implements Controller {
     sets.forEach(set -> cidrs.forEach(set::release));
   }
 
-  /** A part of each range, or nothing. */
+  /** Allocates a subnet from every range, or none if any range is exhausted. */
   private List<String> take() {
     var taken = new ArrayList<String>();
     for (var set : sets) {

@@ -27,8 +27,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Revokes the expired lease of one node, taints the node, and deletes its fenced pods, in that order. It may be
- * paused or stopped between any two requests. One thread at a time.
+ * Revokes the expired lease of one node, taints the node, and deletes its fenced pods, in that order. It may be paused
+ * or stopped between any two requests. One worker of {@link FencingController} at a time uses an instance.
  */
 final class NodeFencer {
   private final ApiClient client;

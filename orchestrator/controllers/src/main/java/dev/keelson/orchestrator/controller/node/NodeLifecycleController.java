@@ -19,7 +19,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
-/** Sets the conditions of silent nodes to Unknown, and taints nodes according to their conditions. */
+/** Marks silent nodes as Unknown, and taints nodes according to their conditions. Runs on ControlLoop workers. */
 public final class NodeLifecycleController implements Controller {
   private final ApiClient client;
   private final EventRecorder events;
@@ -50,7 +50,7 @@ public final class NodeLifecycleController implements Controller {
     sources.every(Limits.MONITOR_PERIOD, this::suspects);
   }
 
-  /** Time alone changes nothing for a node that is ready and sends heartbeats; its own changes wake it anyway. */
+  /** Returns the nodes to check periodically: those that are silent or not Ready. Watch events cover the others. */
   private Stream<ObjectKey> suspects() {
     var now = clock.instant();
     var _ = heartbeats.zones(now); // also notices that this process is running
@@ -96,7 +96,7 @@ public final class NodeLifecycleController implements Controller {
     var eviction = NodeTaintPlan.isDown(node) ? eviction(node, zones, now) : Eviction.STOP;
     var wanted = NodeTaintPlan.taints(node, eviction, now);
     if (!wanted.equals(node.spec().taints())) {
-      // Only if the node is still the one that was looked at.
+      // The precondition keeps concurrent changes to the taints from being overwritten.
       var body = Node.empty();
       body.editMetadata().setResourceVersion(node.metadata().resourceVersion());
       body.editSpec().setTaints(wanted);
@@ -111,7 +111,7 @@ public final class NodeLifecycleController implements Controller {
     return !NodeTaintPlan.isEvicting(node) && pace.mayEvict(node, zones, now) ? Eviction.BEGIN : Eviction.GO_ON;
   }
 
-  /** Old names of labels that are still asked for. */
+  /** Adds the deprecated beta.kubernetes.io labels, which workloads still select. */
   private void label(Node node) {
     var labels = node.metadata().labels();
     var body = Node.empty();

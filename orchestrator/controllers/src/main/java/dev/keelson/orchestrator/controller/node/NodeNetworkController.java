@@ -11,7 +11,7 @@ import dev.keelson.orchestrator.object.ClusterNetwork;
 import dev.keelson.orchestrator.object.ObjectKey;
 import dev.keelson.orchestrator.types.core.v1.Node;
 
-/** Keeps the cluster's network settings in the annotations of each node. */
+/** Keeps the cluster's network settings in the annotations of each node. Runs on ControlLoop workers. */
 public final class NodeNetworkController implements Controller {
   public static final String NAME = "node-network";
 

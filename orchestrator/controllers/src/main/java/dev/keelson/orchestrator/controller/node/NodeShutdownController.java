@@ -19,12 +19,12 @@ import java.util.stream.Stream;
 
 /**
  * Evicts the stateless pods of a node that has announced its shutdown. The node stops them anyway, so neither
- * disruption budgets nor the pace of evictions apply.
+ * disruption budgets nor the pace of evictions apply. Runs on ControlLoop workers.
  */
 public final class NodeShutdownController implements Controller {
   public static final String NAME = "node-shutdown";
 
-  /** If all machines shut down together, their announcements arrive within this time, and their pods stay. */
+  /** The delay before evicting. If all machines shut down together, they announce it within this time. */
   private static final Duration GATHERING = Duration.ofSeconds(1);
 
   private final ControllerContext context;
@@ -70,7 +70,10 @@ public final class NodeShutdownController implements Controller {
     return Outcome.SETTLED;
   }
 
-  /** After a shutdown of the whole cluster, the first node that is back must not get the pods of all others. */
+  /**
+   * Whether another node has been Ready since before this one left. After a shutdown of the whole cluster, the first
+   * node that is back must not get the pods of all others.
+   */
   private boolean hasSurvivor(Node leaving) {
     var reported = leaving.status().condition("Ready").orElseThrow().lastHeartbeatTime().orElse(Instant.MAX);
     return nodes.all().stream().flatMap(node -> node.status().condition("Ready").stream())

@@ -19,7 +19,7 @@ final class NodeTaintPlan {
   /** A node whose disk or runtime hangs is still Ready. It may only be slow, so it is used if no other fits. */
   private static final String STALLED = "keelson.dev/stalled";
 
-  /** Of a condition that is True, other than Ready. */
+  /** The taint key for each condition that is True, except Ready. */
   private static final Map<String, String> OF_CONDITION = Map.of(
       "MemoryPressure", "node.kubernetes.io/memory-pressure",
       "DiskPressure", "node.kubernetes.io/disk-pressure",
@@ -32,20 +32,20 @@ final class NodeTaintPlan {
 
   /** Whether a node may lose its pods. */
   enum Eviction {
-    /** It may. */
+    /** Adds the NoExecute taint. */
     BEGIN,
-    /** Only if it does already. */
+    /** Keeps an existing NoExecute taint, but adds none. */
     GO_ON,
-    /** It may not, even if it does already. */
+    /** Removes the NoExecute taint. */
     STOP
   }
 
   private NodeTaintPlan() {}
 
   /**
-   * The node's taints as they should be.
+   * Returns the desired taints.
    *
-   * @param eviction what is allowed to a node that should lose its pods
+   * @param eviction what to do with the NoExecute taint if the node is down
    */
   static List<Taint> taints(Node node, Eviction eviction, Instant now) {
     var there = node.spec().taints();
@@ -80,7 +80,7 @@ final class NodeTaintPlan {
     return !evicting(node).isEmpty();
   }
 
-  /** Whether it is losing them. */
+  /** Whether the node already has the NoExecute taint for being down. */
   static boolean isEvicting(Node node) {
     return node.spec().taints().stream().anyMatch(Taints::isOfNodeDown);
   }
@@ -102,7 +102,7 @@ final class NodeTaintPlan {
     return keys;
   }
 
-  /** The key by which pods are sent away; empty when they may stay. A node without the condition never reported. */
+  /** Returns the key of the NoExecute taint that the node needs; empty if it is Ready or has never reported. */
   private static String evicting(Node node) {
     return node.status().condition("Ready").map(ready -> key(ready.status())).orElse("");
   }

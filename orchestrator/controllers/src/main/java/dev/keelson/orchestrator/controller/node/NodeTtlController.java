@@ -11,7 +11,7 @@ import dev.keelson.orchestrator.object.ObjectKey;
 import dev.keelson.orchestrator.types.core.v1.Node;
 import java.util.List;
 
-/** Tells nodes how long they may cache objects: the more nodes, the longer. */
+/** Annotates nodes with how long they may cache objects: the more nodes, the longer. Runs on ControlLoop workers. */
 public final class NodeTtlController implements Controller {
   private static final String ANNOTATION = "node.alpha.kubernetes.io/ttl";
 
@@ -53,7 +53,7 @@ public final class NodeTtlController implements Controller {
     return Outcome.SETTLED;
   }
 
-  /** What a node has stays while it fits. */
+  /** Returns the TTL for a cluster size, and keeps the current value while its step still applies. */
   static int seconds(int nodeCount, String now) {
     var fitting = STEPS.stream().filter(step -> step.nodesMin <= nodeCount && nodeCount <= step.nodesMax).toList();
     return fitting.stream().filter(step -> String.valueOf(step.seconds).equals(now)).findFirst()

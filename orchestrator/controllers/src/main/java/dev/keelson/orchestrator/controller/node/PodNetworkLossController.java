@@ -34,11 +34,12 @@ import java.util.stream.Collectors;
 /**
  * Moves pods away from a node that works, but that {@linkplain PeerReports#isolated most others cannot reach} over the
  * pod network. Its agent still stops what is deleted, so these are ordinary deletions. One key stands for all nodes.
+ * Runs on ControlLoop workers.
  */
 public final class PodNetworkLossController implements Controller {
   public static final String NAME = "pod-network-loss";
 
-  /** Keeps the replacements away. */
+  /** The taint that keeps replacement pods off the node. */
   static final String TAINT = "keelson.dev/pod-network-unreachable";
 
   /** The annotation with the time at which the taint was last removed. No condition of the node changes then. */
@@ -47,7 +48,7 @@ public final class PodNetworkLossController implements Controller {
   /** Longer than agents take to repair a route or change to a tunnel, and servers to find that a machine is dead. */
   private static final Duration TAINT_DELAY = Duration.ofSeconds(8);
 
-  /** The scheduler has seen the taint by then. */
+  /** Long enough for the scheduler to have seen the taint. */
   private static final Duration STATELESS_DELAY = Duration.ofSeconds(10);
 
   /** A fenced pod stops before its replacement starts, so a short failure must not move it. */

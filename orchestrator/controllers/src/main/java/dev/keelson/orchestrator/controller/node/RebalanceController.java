@@ -33,7 +33,10 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
-/** Executes the {@link RebalancePlan}. It has one key, because one pod of the whole cluster moves at a time. */
+/**
+ * Executes the {@link RebalancePlan}. It has one key, because one pod of the whole cluster moves at a time. Runs on
+ * ControlLoop workers.
+ */
 public final class RebalanceController implements Controller {
   public static final String NAME = "rebalance";
 
@@ -50,7 +53,7 @@ public final class RebalanceController implements Controller {
   private final Lister<PodDisruptionBudget> budgets;
   private final StatelessPods stateless;
   private final Expectations expectations;
-  /** By the uid of a set for which a quota or a webhook has refused a move, so that it does not hold up the others. */
+  /** When to retry each set, by UID, after a quota or webhook rejected a move. Meanwhile other sets proceed. */
   private final Map<String, Instant> postponedUntil = new ConcurrentHashMap<>();
 
   public RebalanceController(ControllerContext context) {

@@ -24,10 +24,10 @@ import java.util.stream.Stream;
 /**
  * Decides the next step in spreading replicas onto nodes that have returned. All of its state is in the pods.
  *
- * <p>It always comes to an end: only pods from before a node's return move, and each allows a few attempts.
+ * <p>It always terminates: only pods from before a node's return move, and each allows a few attempts.
  */
 final class RebalancePlan {
-  /** On a pod that was to move: the time of the return, a slash, and the number of attempts. */
+  /** The annotation on a pod that was chosen to move: the time of the return, a slash, and the number of attempts. */
   static final String ATTEMPTS = "keelson.dev/rebalance-attempts";
 
   static final Duration HEALTHY_MIN = Duration.ofMinutes(1);
@@ -89,7 +89,9 @@ final class RebalancePlan {
         .map(since -> new Return(node, registered, since));
   }
 
-  /** @param mayStart excludes sets from new moves */
+  /**
+   * @param mayStart whether a new move may start for a set
+   */
   Step next(List<Replicas> all, Predicate<Replicas> mayStart) {
     for (var replicas : all) {
       for (var pod : replicas.pods()) {
@@ -165,7 +167,7 @@ final class RebalancePlan {
         && improves(pods, pod, back.node()) && hasRoom.test(back.node(), pod) && mayMove.test(pod);
   }
 
-  /** Attempts for a later return count too: the scheduler has had this node to choose then. */
+  /** Attempts for a later return count too: the scheduler could already choose this node then. */
   private static int attempts(List<Pod> pods, Return back) {
     var since = back.ready().toString(); // Times in this form sort as text.
     return pods.stream().map(pod -> pod.annotation(ATTEMPTS).split("/", 2))

@@ -23,7 +23,7 @@ final class ReplacementPlan {
   /**
    * Whether the pod is evicted now.
    *
-   * @param template of the pod's owner, which tells a user's toleration from an equal one that admission has added
+   * @param template the owner's template, which distinguishes a user's toleration from one that admission added
    */
   static boolean isReplaceable(Pod pod, PodSpec template, List<Node> nodes) {
     var taint = Taint.empty().setKey(Taints.UNREACHABLE).setEffect(TaintEffect.NO_EXECUTE);

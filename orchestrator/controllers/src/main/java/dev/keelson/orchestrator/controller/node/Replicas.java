@@ -14,11 +14,11 @@ import java.util.Optional;
 /**
  * A ReplicaSet as the {@link RebalancePlan} sees it.
  *
- * @param pods all that it controls
+ * @param pods all pods that the set controls
  * @param hasRival whether another revision of its Deployment has or wants pods
  */
 record Replicas(ReplicaSet set, List<Pod> pods, Optional<Deployment> deployment, boolean hasRival) {
-  /** With the value {@code "false"} on a Deployment, a ReplicaSet or a pod, it is left alone. */
+  /** Set to {@code "false"} on a Deployment, ReplicaSet or pod, this annotation disables rebalancing. */
   static final String ANNOTATION = "keelson.dev/rebalance";
 
   /** The active pods, without surge pods. */

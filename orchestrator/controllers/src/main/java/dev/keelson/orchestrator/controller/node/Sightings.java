@@ -13,14 +13,14 @@ import java.util.Optional;
  * Remembers when this process first saw the taints that a pod does not tolerate. Earlier times do not count: after an
  * outage all taints are old, and the nodes may have recovered long ago.
  *
- * @param pod its uid
+ * @param pod the pod's UID
  */
 record Sightings(String pod, Map<String, Instant> byTaint) {
   Sightings {
     byTaint = Map.copyOf(byTaint);
   }
 
-  /** Looks again: what was there before keeps its time. */
+  /** Records the current taints. A taint that was seen before keeps its time. */
   static Sightings of(Optional<Sightings> before, Pod pod, List<Taint> taints, Instant now) {
     var uid = pod.uid();
     var known = before.filter(it -> it.pod.equals(uid)).map(Sightings::byTaint).orElse(Map.of());

@@ -13,7 +13,7 @@ import dev.keelson.orchestrator.types.core.v1.ReplicationController;
 import java.util.List;
 import java.util.Optional;
 
-/** Finds the pods that may run beside their replacements, by the rules of {@link ReplacementPlan}. Any thread. */
+/** Finds the pods that may run beside their replacements, by the rules of {@link ReplacementPlan}. Thread-safe. */
 final class StatelessPods {
   private final Lister<Node> nodes;
   private final Lister<Pod> pods;
@@ -29,7 +29,7 @@ final class StatelessPods {
     this.deployments = context.informers().of(Deployment.TYPE);
   }
 
-  /** The stateless pods of this node that fit another one. */
+  /** Returns the stateless pods of this node that another node could run. */
   List<Pod> on(String node) {
     var others = nodes.all().stream().filter(other -> !other.name().equals(node)).toList();
     return pods.onNode(node).stream()
@@ -37,7 +37,7 @@ final class StatelessPods {
         .toList();
   }
 
-  /** Empty unless the pod's owner replaces a terminating pod at once. */
+  /** Returns the owner's template; empty unless the owner replaces a terminating pod at once. */
   private Optional<PodSpec> template(Pod pod) {
     return OwnerReferences.controllerKey(pod, ReplicaSet.TYPE).flatMap(sets::get).filter(set -> !recreates(set))
         .map(set -> set.spec().template().spec())

@@ -13,7 +13,7 @@ import dev.keelson.orchestrator.types.core.v1.Pod;
 /**
  * Deletes a pod because of a NoExecute taint.
  *
- * @param eventReason of the event about the pod
+ * @param eventReason the reason of the event about the pod
  * @param condition the pod's {@code DisruptionTarget}
  */
 record TaintDeletion(ControllerContext context, String eventReason, Condition condition) {
@@ -24,7 +24,7 @@ record TaintDeletion(ControllerContext context, String eventReason, Condition co
     try {
       var live = client.get(Pod.TYPE, key);
       if (!live.uid().equals(pod.uid())) {
-        return; // its successor under the same name, of which nothing was decided
+        return; // a new pod with the same name
       }
       var written = Conditions.put(live.editStatus(), condition, context.clock().instant());
       Conditions.observe(written, live);

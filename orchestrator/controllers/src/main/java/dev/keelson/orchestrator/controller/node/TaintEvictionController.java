@@ -19,7 +19,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
-/** Deletes pods that do not tolerate a NoExecute taint of their node, or no longer. */
+/** Evicts pods that do not, or no longer, tolerate their node's NoExecute taints. Runs on ControlLoop workers. */
 public final class TaintEvictionController implements Controller {
   private final TaintDeletion deletion;
   private final EventRecorder events;
@@ -54,7 +54,7 @@ public final class TaintEvictionController implements Controller {
     });
   }
 
-  /** Most pods are on nodes without such taints. */
+  /** Whether the pod needs a check. Most pods are on nodes without NoExecute taints. */
   private boolean concerns(Pod pod) {
     return waiting.containsKey(ObjectKey.of(pod))
         || node(pod).filter(node -> !EvictionPlan.taints(node).isEmpty()).isPresent();

@@ -16,14 +16,14 @@ import java.time.InstantSource;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Marks the pods of a node that is not ready as not ready, so that services do not use them. */
+/** Marks the pods of a node that is not ready as not ready, so that services do not use them. Thread-safe. */
 final class UnreadyPods {
   private final ApiClient client;
   private final EventRecorder events;
   private final InstantSource clock;
   private final Lister<Pod> pods;
 
-  /** Since when the node was not ready when its pods were last marked; after that, its kubelet has the word again. */
+  /** The Ready transition for which each node's pods were marked. After that, the kubelet's reports count again. */
   private final Map<String, String> marked = new ConcurrentHashMap<>();
 
   UnreadyPods(ControllerContext context) {

@@ -13,12 +13,11 @@ import java.util.function.Predicate;
  * The state of each zone. If many nodes fail at once, the network between them and this process is a more likely cause
  * than the nodes.
  *
- * @param at when they were counted
+ * @param at when the nodes were counted
  */
 record ZoneStates(Map<String, Zone> byName, Instant at) {
   private static final String EXCLUDED = "node.kubernetes.io/exclude-disruption";
 
-  /** How a zone fares. */
   enum Health { WELL, PARTLY_DISRUPTED, DISRUPTED }
 
   record Zone(Health health, int nodes) {}
@@ -28,9 +27,9 @@ record ZoneStates(Map<String, Zone> byName, Instant at) {
   }
 
   /**
-   * Counts all nodes, which is for once a round.
+   * Computes the states by counting all nodes.
    *
-   * @param reports whether a node is ready and still says so
+   * @param reports whether a node is Ready and still sends heartbeats
    */
   static ZoneStates count(Collection<Node> nodes, Predicate<Node> reports, Instant now) {
     var ready = new HashMap<String, Integer>();
@@ -50,7 +49,7 @@ record ZoneStates(Map<String, Zone> byName, Instant at) {
     return new Zone(health(ready, unready), ready + unready);
   }
 
-  /** As Kubernetes' ComputeZoneState: two nodes that fail are no sign yet. */
+  /** Classifies a zone as Kubernetes' ComputeZoneState does. A partial disruption needs at least three failed nodes. */
   static Health health(int ready, int unready) {
     if (ready == 0 && unready > 0) {
       return Health.DISRUPTED;
@@ -77,7 +76,7 @@ record ZoneStates(Map<String, Zone> byName, Instant at) {
     };
   }
 
-  /** Of the zone that a node is in. */
+  /** Returns the name of the node's zone. */
   static String name(Node node) {
     var region = node.label("topology.kubernetes.io/region");
     var zone = node.label("topology.kubernetes.io/zone");

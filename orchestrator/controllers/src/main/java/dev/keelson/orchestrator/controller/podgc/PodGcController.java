@@ -31,11 +31,14 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Checks all pods regularly, unless no change could have made garbage. There is one key and one worker. */
+/**
+ * The pod garbage collector. Checks all pods periodically, unless nothing relevant has changed. Runs on a single
+ * worker; the informers' threads only flag that a check is due.
+ */
 public final class PodGcController implements Controller {
   private static final Duration PERIOD = Duration.ofSeconds(20);
 
-  /** The informer may receive a new node after its pods. */
+  /** How long a node must be missing before its pods are deleted, because a new node may be cached after its pods. */
   private static final Duration QUARANTINE = Duration.ofSeconds(40);
 
   /** kube-controller-manager's --terminated-pod-gc-threshold. */
@@ -108,7 +111,7 @@ public final class PodGcController implements Controller {
     return failures.isEmpty() ? Outcome.SETTLED : new Outcome.RetryWithBackoff(failures.getFirst());
   }
 
-  /** Those that have been missing for long, and that the server does not know either. */
+  /** Returns the nodes that were missing for the whole quarantine, and that the API server confirms as deleted. */
   private Set<String> gone(Set<String> named) {
     var now = clock.instant();
     named.removeIf(name -> nodes.get(ObjectKey.of(name)).isPresent());
@@ -122,7 +125,7 @@ public final class PodGcController implements Controller {
     return client.find(Node.TYPE, ObjectKey.of(node)).isPresent();
   }
 
-  /** A pod that has not ended counts as failed, because its node will never report. */
+  /** Marks the pod as disrupted and failed, because its node will never report, and deletes it. */
   private void end(Pod pod, String message) {
     var status = PodStatus.empty();
     var disrupted = new Condition("DisruptionTarget", "True", "DeletionByPodGC", message);

@@ -14,7 +14,7 @@ final class PodGcPlan {
 
   private PodGcPlan() {}
 
-  /** The oldest of those that have ended, as far as there are more than so many. */
+  /** Returns the oldest terminated pods in excess of {@code endedMax}. */
   static List<Pod> ended(Collection<Pod> pods, int endedMax) {
     var ended = pods.stream().filter(pod -> PodPhases.isEnded(pod) && !pod.isDeleting())
         .sorted(Comparator.comparing((Pod pod) -> pod.metadata().creationTimestampText())
@@ -23,17 +23,17 @@ final class PodGcPlan {
     return ended.subList(0, Math.max(0, ended.size() - endedMax));
   }
 
-  /** Those of nodes that are known to be gone. */
+  /** Returns the pods of deleted nodes. */
   static List<Pod> orphaned(Collection<Pod> pods, Set<String> goneNodes) {
     return pods.stream().filter(pod -> goneNodes.contains(pod.spec().nodeName())).toList();
   }
 
-  /** Those that are being deleted and have no node that could end them. */
+  /** Returns the terminating pods that were never scheduled. */
   static List<Pod> unscheduled(Collection<Pod> pods) {
     return pods.stream().filter(pod -> pod.isDeleting() && pod.spec().nodeName().isEmpty()).toList();
   }
 
-  /** Those that are being deleted on a node of which an operator says that it does not run. */
+  /** Returns the terminating pods on nodes that an operator has tainted as out of service. */
   static List<Pod> outOfService(Collection<Pod> pods, Collection<Node> nodes) {
     var down = nodes.stream().filter(PodGcPlan::isOutOfService).map(Node::name).toList();
     return down.isEmpty() ? List.of()

@@ -12,7 +12,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 
-/** Executes {@link Claims}: writes the owner references of children. */
+/** Executes {@link Claims}: writes the owner references of children. Thread-safe. */
 public final class Adoption<T extends ApiObject> {
   private final ApiClient client;
   private final ObjectType<?> owners;
@@ -27,7 +27,7 @@ public final class Adoption<T extends ApiObject> {
   /**
    * Returns the candidates that belong to the owner afterwards.
    *
-   * @param owner as cached; before a first adoption it is read again, because children of a deleted owner would be
+   * @param owner the cached owner; it is read again before any adoption, because children of a deleted owner would be
    *     garbage-collected
    * @throws Refusal if a child could not be changed; earlier changes remain
    */
@@ -67,7 +67,7 @@ public final class Adoption<T extends ApiObject> {
     }
   }
 
-  /** Gone, or another object under the name: the uid in the patch is then invalid or in conflict. */
+  /** Ignores a deleted child. INVALID means that its name now belongs to an object with another UID. */
   private static void ignoreGone(Refusal refusal) {
     if (refusal.reason() != Reason.NOT_FOUND && refusal.reason() != Reason.INVALID) {
       throw refusal;

@@ -12,9 +12,9 @@ import java.util.List;
  * Decides which children an owner keeps, adopts and releases: it adopts those that it selects and nobody owns, and
  * releases those that it no longer selects (kubernetes' ControllerRefManager). {@link Adoption} executes the result.
  *
- * @param kept the owner's, and selected
- * @param adoptable nobody's, and selected
- * @param releasable the owner's, but no longer selected
+ * @param kept the owner's children that match its selector
+ * @param adoptable the orphans that match the selector
+ * @param releasable the owner's children that no longer match
  */
 public record Claims<T extends ApiObject>(List<T> kept, List<T> adoptable, List<T> releasable) {
   public Claims {
@@ -24,8 +24,8 @@ public record Claims<T extends ApiObject>(List<T> kept, List<T> adoptable, List<
   }
 
   /**
-   * Sorts the candidates; those of other owners are left out. An owner that is being deleted takes and leaves nothing:
-   * the garbage collector sees to its children.
+   * Classifies the candidates, skipping children of other owners. An owner that is being deleted neither adopts nor
+   * releases, because the garbage collector handles its children.
    */
   public static <T extends ApiObject> Claims<T> of(ApiObject owner, LabelSelector selector, Collection<T> candidates) {
     var kept = new ArrayList<T>();
@@ -52,12 +52,12 @@ public record Claims<T extends ApiObject>(List<T> kept, List<T> adoptable, List<
     return !child.isDeleting() && child.namespace().equals(owner.namespace());
   }
 
-  /** A strategic merge patch that makes the owner the child's, if the child is still the one that was seen. */
+  /** Returns a strategic merge patch that adds the owner reference, with the child's UID as a precondition. */
   static ApiObject adopting(ApiObject child, ApiObject owner) {
     return patch(child, OwnerReferences.controlledBy(owner));
   }
 
-  /** A strategic merge patch that takes the owner's reference away. */
+  /** Returns a strategic merge patch that removes the owner reference. */
   static ApiObject releasing(ApiObject child, ApiObject owner) {
     var deletion = OwnerReference.of(JsonNodeFactory.instance.objectNode().put("$patch", "delete"));
     return patch(child, deletion.setUid(owner.uid()));

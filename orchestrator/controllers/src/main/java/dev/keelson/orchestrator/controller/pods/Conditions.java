@@ -13,8 +13,7 @@ public final class Conditions {
   private Conditions() {}
 
   /**
-   * Writes a condition into a status, in the place of the old one or last. The time of its last transition changes
-   * with its status only.
+   * Updates or appends a condition. Its lastTransitionTime changes only when its status does.
    *
    * @return the condition as it is now in the status, for fields that only some kinds have
    */
@@ -32,7 +31,7 @@ public final class Conditions {
     return written;
   }
 
-  /** The last one takes the list along. */
+  /** Removes a condition, and also the list if that becomes empty. */
   public static <C extends View & AnyCondition> void remove(HasConditions<C> status, String type) {
     status.conditions().removeIf(condition -> condition.type().equals(type));
     if (status.conditions().isEmpty()) {
@@ -47,7 +46,7 @@ public final class Conditions {
     }
   }
 
-  /** The same for a whole status. */
+  /** Records which generation of the pod a status is about. */
   public static void observe(PodStatus status, Pod pod) {
     if (pod.metadata().generation() > 0) {
       status.setObservedGeneration(pod.metadata().generation());

@@ -33,14 +33,14 @@ public final class DeletionOrder {
   /**
    * Prepares the order.
    *
-   * @param related pods of the same work, of other revisions too: where many of them are on a node, one is missed least
+   * @param related the workload's pods of all revisions; pods on nodes with many of them are deleted first
    */
   public DeletionOrder(Collection<Pod> related, Instant now) {
     this.now = now;
     related.stream().filter(Pods::isActive).forEach(pod -> neighbours.merge(pod.spec().nodeName(), 1, Integer::sum));
   }
 
-  /** The pods that go first; all of them when that many are not there. */
+  /** Returns the {@code count} pods to delete first, or all if there are fewer. */
   public List<Pod> first(Collection<Pod> pods, int count) {
     if (count >= pods.size()) {
       return List.copyOf(pods);

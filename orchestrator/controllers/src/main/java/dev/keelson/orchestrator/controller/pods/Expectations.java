@@ -12,14 +12,14 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Creations and deletions that are not in the cache yet. An owner must not count its children until they are, because
- * it would create or delete too many.
+ * Tracks writes to children that are not in the cache yet. Until they are, an owner must not count its children,
+ * because it would create or delete too many.
  *
  * <p>They are compared with the cache on each call, so no event can be missed. An entry expires after five minutes, as
  * in Kubernetes, because a child that was created and deleted while the watch was interrupted is never seen.
  *
- * <p>Only the worker of an owner's key adds and queries entries; the informer's thread calls {@link #seen}. For each
- * owner, it contains no more than one reconciliation may create or delete.
+ * <p>Thread-safe. The reconciliation of an owner adds and queries its entries, and the informer's thread calls
+ * {@link #seen}. An owner has at most the writes of one reconciliation pending.
  */
 public final class Expectations {
   private static final Duration PATIENCE = Duration.ofMinutes(5);
@@ -49,7 +49,7 @@ public final class Expectations {
   /**
    * The expectations of one owner.
    *
-   * @param open by the child's uid
+   * @param open the pending writes, by the child's UID
    * @param seen uids from the informer since the last query, because the informer may be faster than the response to a
    *     create
    */
@@ -71,17 +71,17 @@ public final class Expectations {
     }
   }
 
-  /** The child was created; it is awaited in the cache. */
+  /** Expects a created child to appear in the cache. */
   public void created(ObjectKey owner, ApiObject child) {
     order(owner, child, Kind.CREATED);
   }
 
-  /** The child was changed and got this version; it is awaited in the cache. */
+  /** Expects the cache to reach this version of the child. */
   public void changed(ObjectKey owner, ApiObject child) {
     order(owner, child, Kind.CHANGED);
   }
 
-  /** The child was deleted; it is awaited that the cache shows it ending, or not at all. */
+  /** Expects the cache to show the child as terminating or gone. */
   public void deleted(ObjectKey owner, ApiObject child) {
     order(owner, child, Kind.DELETED);
   }
@@ -90,10 +90,7 @@ public final class Expectations {
     book(owner).add(new Order(kind, ObjectKey.of(child), child.uid(), versionOf(child), clock.instant()));
   }
 
-  /**
-   * Must be called for each added or changed child: a child that was seen once is no longer expected, even if it has
-   * been deleted.
-   */
+  /** Fulfils an expected creation, even if the child is deleted later. Call it for each added or changed child. */
   public void seen(ObjectKey owner, ApiObject child) {
     var book = books.get(owner);
     if (book != null) {
@@ -101,7 +98,7 @@ public final class Expectations {
     }
   }
 
-  /** Whether the cache shows all that the owner has ordered. Asked at the beginning of each pass. */
+  /** Whether the cache shows all of the owner's writes. Called at the start of each pass. */
   public boolean areMet(ObjectKey owner) {
     var book = book(owner);
     book.seen().clear();
@@ -111,7 +108,7 @@ public final class Expectations {
     return book.open().isEmpty();
   }
 
-  /** How long an unmet expectation will be kept. */
+  /** Returns the time until all unmet expectations expire. */
   public Duration timeLeft(ObjectKey owner) {
     return book(owner).open().values().stream()
         .map(order -> Duration.between(clock.instant(), order.at().plus(PATIENCE)))
@@ -124,12 +121,12 @@ public final class Expectations {
     return books.computeIfAbsent(owner, _ -> new Book());
   }
 
-  /** The owner is gone. */
+  /** Drops the expectations of a deleted owner. */
   public void forget(ObjectKey owner) {
     books.remove(owner);
   }
 
-  /** Versions that the API server gives can be compared. */
+  /** Returns the resourceVersion as a number, which may be compared (KEP-5504). */
   private static long versionOf(ApiObject object) {
     var text = object.metadata().resourceVersion();
     return text.isEmpty() ? 0 : Long.parseLong(text);

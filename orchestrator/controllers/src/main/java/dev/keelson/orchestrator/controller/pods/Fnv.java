@@ -1,6 +1,6 @@
 package dev.keelson.orchestrator.controller.pods;
 
-/** The FNV hash with 32 bits, in both of its variants. */
+/** The 32-bit FNV-1 and FNV-1a hashes. Only the calling thread uses an instance. */
 final class Fnv {
   private static final int OFFSET_BASIS = 0x811c9dc5;
   private static final int PRIME = 0x01000193;
@@ -24,7 +24,7 @@ final class Fnv {
     return value;
   }
 
-  /** Eight bytes, the lowest first. */
+  /** Adds eight bytes in little-endian order. */
   void addLong(long number) {
     for (var shift = 0; shift < Long.SIZE; shift += Byte.SIZE) {
       add((byte) (number >> shift));

@@ -2,7 +2,7 @@ package dev.keelson.orchestrator.controller.pods;
 
 import java.util.regex.Pattern;
 
-/** A quantity as Go's resource.Quantity stores it: digits, a power of ten, and the original text. */
+/** Prints a quantity as a dump of Go's resource.Quantity struct, for {@link TemplateDump}. */
 final class GoQuantity {
   private static final Pattern CANONICAL = Pattern.compile("(-?\\d+)(?:([KMGTPE])i|([numkMGTPE])|[eE]([+-]?\\d+))?");
   private static final String BINARY = "KMGTPE";
@@ -13,7 +13,7 @@ final class GoQuantity {
 
   private GoQuantity() {}
 
-  /** Of the canonical text that the API server stores. */
+  /** Prints a quantity that is in the canonical form that the API server stores. */
   static String print(String text) {
     var parts = CANONICAL.matcher(text);
     if (text.isEmpty() || !parts.matches()) {

@@ -79,7 +79,7 @@ record GoStructs(Map<String, List<Field>> byName) {
     return type.startsWith("metav1.") ? type.substring("metav1.".length()) : type;
   }
 
-  /** As Go's reflection writes a type: all that is not predeclared with the last part of its package. */
+  /** Formats a type as Go's reflection does, with the package name unless the type is predeclared. */
   static String printed(String type) {
     if (type.startsWith("*")) {
       return "*" + printed(type.substring(1));

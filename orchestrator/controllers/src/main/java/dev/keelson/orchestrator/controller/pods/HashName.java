@@ -12,15 +12,15 @@ import java.util.OptionalInt;
  * with the first. The hash of a template is the same as in Kubernetes 1.32.
  */
 public final class HashName {
-  /** No vowel makes a word of it. */
+  /** Has no vowels, so that a hash cannot spell a word. */
   private static final String ALPHABET = "bcdfghjklmnpqrstvwxz2456789";
 
   private HashName() {}
 
   /**
-   * Of a pod template (kubernetes' ComputeHash).
+   * Hashes a pod template (kubernetes' ComputeHash).
    *
-   * @param collisions how often another content was met under the name, if ever
+   * @param collisions the number of hash collisions so far, if there were any
    */
   public static String ofTemplate(PodTemplateSpec template, OptionalInt collisions) {
     var hash = Fnv.oneA();
@@ -29,7 +29,7 @@ public final class HashName {
     return encode(Integer.toUnsignedString(hash.value()));
   }
 
-  /** Of a patch in a ControllerRevision (kubernetes' HashControllerRevision). */
+  /** Hashes the patch in a ControllerRevision (kubernetes' HashControllerRevision). */
   public static String ofPatch(JsonNode patch, int collisions) {
     var hash = Fnv.one();
     hash.add(JsonText.compact(Trees.sorted(patch)));

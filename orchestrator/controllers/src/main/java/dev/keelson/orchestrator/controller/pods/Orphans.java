@@ -9,8 +9,8 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Objects without a controller, which an owner may want to adopt. Searching the whole namespace in each reconciliation
- * would take quadratic time.
+ * Indexes objects without a controller, which an owner may want to adopt. Searching the whole namespace in each
+ * reconciliation would take quadratic time.
  *
  * <p>The informer's thread updates it, and workers read it. It contains the keys of all orphans, and of deleted ones
  * until the next query.

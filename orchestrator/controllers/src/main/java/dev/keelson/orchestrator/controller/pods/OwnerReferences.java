@@ -44,14 +44,14 @@ public final class OwnerReferences {
         .map(ObjectKey::of);
   }
 
-  /** Empty for the core group. */
+  /** Returns the owner's API group; empty for the core group. */
   public static String group(OwnerReference reference) {
     var apiVersion = reference.apiVersion();
     int slash = apiVersion.indexOf('/');
     return slash < 0 ? "" : apiVersion.substring(0, slash);
   }
 
-  /** A reference that puts the owner in charge and keeps it from vanishing first. */
+  /** Returns a controller reference that blocks the owner's foreground deletion. */
   public static OwnerReference controlledBy(ApiObject owner) {
     return OwnerReference.empty()
         .setApiVersion(owner.apiVersion())

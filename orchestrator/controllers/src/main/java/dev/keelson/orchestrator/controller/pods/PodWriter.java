@@ -41,9 +41,9 @@ public final class PodWriter {
   }
 
   /**
-   * Deletes this very pod; that it is gone already is as good.
+   * Deletes the pod with this UID, unless it is already gone.
    *
-   * @throws Refusal after an event
+   * @throws Refusal after recording an event
    */
   public void delete(Pod pod, ApiObject owner) {
     var name = pod.name();
@@ -57,7 +57,7 @@ public final class PodWriter {
     }
   }
 
-  /** Whether nothing can be created any more, so that there is no use in trying again. */
+  /** Whether the failure is due to a terminating namespace, so that a retry is pointless. */
   public static boolean isNamespaceEnding(RuntimeException failure) {
     return failure instanceof Refusal refusal && refusal.details().stream()
         .flatMap(details -> details.causes().stream())

@@ -13,7 +13,7 @@ import java.util.Optional;
 public final class Pods {
   private Pods() {}
 
-  /** Whether it counts for its owner: neither ended nor going away. */
+  /** Whether the pod counts as a replica: it has not terminated, and is not being deleted. */
   public static boolean isActive(Pod pod) {
     return !PodPhases.isEnded(pod) && !pod.isDeleting();
   }
@@ -22,18 +22,18 @@ public final class Pods {
     return pod.status().isTrue("Ready");
   }
 
-  /** Since when it is ready; empty if it is not, or if that is unknown. */
+  /** Returns when the pod became ready; empty if it is not ready, or the time is unknown. */
   public static Optional<Instant> readySince(Pod pod) {
     return pod.status().condition("Ready").filter(PodCondition::isTrue).flatMap(PodCondition::lastTransitionTime);
   }
 
-  /** Whether it has been ready for long enough to be relied upon. */
+  /** Whether the pod has been ready for {@code minReadySeconds}. */
   public static boolean isAvailable(Pod pod, long minReadySeconds, Instant now) {
     return isReady(pod) && (minReadySeconds == 0
         || readySince(pod).map(since -> !since.plusSeconds(minReadySeconds).isAfter(now)).orElse(false));
   }
 
-  /** How long until a ready pod is available, if it stays so; empty when it is available already or not ready. */
+  /** Returns the time until a ready pod becomes available; empty if it is available or not ready. */
   public static Optional<Duration> untilAvailable(Pod pod, long minReadySeconds, Instant now) {
     if (minReadySeconds == 0) {
       return Optional.empty();
@@ -43,7 +43,7 @@ public final class Pods {
         .filter(Duration::isPositive);
   }
 
-  /** Restarts of the container that was restarted most often. */
+  /** Returns the highest restart count among the containers. */
   public static long restarts(Pod pod) {
     long most = 0;
     for (var container : pod.status().containerStatuses()) {
@@ -52,7 +52,7 @@ public final class Pods {
     return most;
   }
 
-  /** Restarts of the sidecar that was restarted most often: those containers of the beginning that stay. */
+  /** Returns the highest restart count among the sidecars. */
   public static long sidecarRestarts(Pod pod) {
     var sidecars = new HashSet<String>();
     for (var container : pod.spec().initContainers()) {

@@ -9,25 +9,23 @@ import java.util.function.Supplier;
 
 /**
  * Repeats an action in growing batches, starting with one. If one fails, for example because of a quota, the remaining
- * ones are not tried (kubernetes' slowStartBatch).
+ * ones are not tried (kubernetes' slowStartBatch). Thread-safe; the tasks of a batch run on threads of their own while
+ * the caller waits.
  */
 public final class SlowStart {
   private static final int FIRST_BATCH = 1;
 
-  /** Half of what the API server takes at once of all clients together. */
+  /** Half of the API server's limit on concurrent requests. */
   private static final int BATCH_MAX = 100;
 
-  /**
-   * How far it came.
-   *
-   * @param successes how many were done
-   * @param failure the first of the batch that ended it; empty when all were done
-   */
+  /** The number of tasks that succeeded, and the first failure, if any. */
   public record Result(int successes, Optional<RuntimeException> failure) {}
 
   private final Supplier<ExecutorService> threads;
 
-  /** @param threads makes an executor for each batch */
+  /**
+   * @param threads creates an executor for each batch
+   */
   public SlowStart(Supplier<ExecutorService> threads) {
     this.threads = threads;
   }
@@ -48,7 +46,7 @@ public final class SlowStart {
     return new Result(done, Optional.empty());
   }
 
-  /** Runs all tasks, however the others end; answers with the failures. */
+  /** Runs all tasks even if some fail, and returns the failures. */
   public List<RuntimeException> all(List<? extends Runnable> tasks) {
     var failures = new ArrayList<RuntimeException>();
     for (var done = 0; done < tasks.size(); done += BATCH_MAX) {

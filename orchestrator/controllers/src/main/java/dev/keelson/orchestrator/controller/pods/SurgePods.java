@@ -7,19 +7,19 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A surge pod is an extra pod of a ReplicaSet that is to replace one of the others. It counts as a replica from the
- * moment that the other one terminates, so neither the set's size nor its status changes during a move.
+ * Recognizes surge pods: extra pods of a ReplicaSet, each created to replace another. A surge pod counts as a replica
+ * from the moment that the other one terminates, so neither the set's size nor its status changes during a move.
  */
 public final class SurgePods {
-  /** Its value is the uid of the pod that is replaced. */
+  /** The annotation on a surge pod with the UID of the pod that it replaces. */
   public static final String REPLACES = "keelson.dev/replaces";
 
-  /** After this time it counts anyway, so that its set removes a surplus that nobody looks after any more. */
+  /** After this time a surge pod counts anyway, so that its set removes the surplus of an abandoned move. */
   private static final Duration LIFETIME = Duration.ofMinutes(15);
 
   private SurgePods() {}
 
-  /** The active pod among these that the pod is to replace. */
+  /** Returns the active sibling that the pod is to replace. */
   public static Optional<Pod> replaced(Pod pod, List<Pod> siblings) {
     var uid = pod.annotation(REPLACES);
     return uid.isEmpty() ? Optional.empty()

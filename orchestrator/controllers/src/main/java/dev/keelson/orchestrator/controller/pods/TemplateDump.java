@@ -6,7 +6,7 @@ import java.util.TreeMap;
 
 /**
  * Prints a pod template as Go does: every field of Kubernetes 1.32 with its type, set or not. Newer fields are only
- * included when they are set, so that the hashes of other templates do not change.
+ * included when they are set, so that the hashes of other templates do not change. Each call uses its own instance.
  */
 final class TemplateDump {
   private static final String NIL = "<nil>";
@@ -22,7 +22,7 @@ final class TemplateDump {
     return dump.text.toString();
   }
 
-  /** {@code named}: with its type, which elements of lists and maps, and what pointers lead to, do not repeat. */
+  /** Prints a value, with its type if {@code named}. Go omits the type of elements and pointer targets. */
   private void value(JsonNode node, String type, boolean named) {
     if (named) {
       text.append('(').append(GoStructs.printed(type)).append(')');
@@ -49,7 +49,7 @@ final class TemplateDump {
     return node.isMissingNode() || node.isNull();
   }
 
-  /** On its way through protobuf, an empty list becomes none; so does an empty map. */
+  /** Prints a list. An empty list or map is nil, as it is after a protobuf round trip. */
   private void list(JsonNode node, String type) {
     if (node.isEmpty()) {
       text.append(NIL);

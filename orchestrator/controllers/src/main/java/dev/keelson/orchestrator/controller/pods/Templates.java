@@ -12,7 +12,7 @@ public final class Templates {
   private Templates() {}
 
   /**
-   * A pod to be created, with a name for the server to complete.
+   * Builds a pod with a generateName.
    *
    * @param owner the whole object, with apiVersion and kind
    */
@@ -29,7 +29,7 @@ public final class Templates {
         .setSpec(template.spec().copy());
   }
 
-  /** With a dash, if that can be the beginning of a name. */
+  /** Returns the generateName: the owner's name, plus a dash if that gives a valid name. */
   private static String prefix(String owner) {
     return Names.subdomain(owner + "-0").isEmpty() ? owner + "-" : owner;
   }

@@ -2,10 +2,11 @@
  * What several controllers need for pods and their owners: the state of pods, the order of deletion, ownership,
  * creation from a template, and expected changes.
  *
- * <p>Enter at {@link dev.keelson.orchestrator.controller.pods.Pods} for the state, and at {@link
- * dev.keelson.orchestrator.controller.pods.Claims} for ownership. {@link
- * dev.keelson.orchestrator.controller.pods.Expectations} and {@link dev.keelson.orchestrator.controller.pods.Orphans}
- * have state, and say which threads may use it.
+ * <p>Enter at {@link dev.keelson.orchestrator.controller.pods.Pods} for the state, and at
+ * {@link dev.keelson.orchestrator.controller.pods.Claims} for ownership.
+ * {@link dev.keelson.orchestrator.controller.pods.Expectations} and
+ * {@link dev.keelson.orchestrator.controller.pods.Orphans} are shared by informer threads and controller workers; the
+ * rest runs on the calling worker.
  *
  * <p>Must not know: which controller uses it, how objects are stored.
  */

@@ -16,8 +16,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 
 /**
- * The objects that quotas count. The usual kinds are always watched; others once a quota limits them, so that deletions
- * are noticed. Any thread.
+ * Finds the objects that quotas count. The usual kinds are always watched; others once a quota limits them, so that
+ * deletions are noticed. Thread-safe.
  */
 final class Countables {
   private static final List<ResourceType> USUAL = List.of(ResourceTypes.PODS, ResourceTypes.SERVICES,
@@ -37,22 +37,22 @@ final class Countables {
   /**
    * Reports each resource to watch.
    *
-   * @param fromTheStart gets the usual ones, now
-   * @param later gets each other one when it is counted for the first time
+   * @param fromTheStart receives the usual resources at once
+   * @param later receives any other resource when it is counted for the first time
    */
   void follow(Consumer<ResourceType> fromTheStart, Consumer<ResourceType> later) {
     follower = later;
     USUAL.forEach(fromTheStart);
   }
 
-  /** Those of a namespace; {@code qualified} is such as {@code deployments.apps}. None of what is not served. */
+  /** Returns a namespace's objects of a resource such as {@code deployments.apps}; none if it is not served. */
   List<ApiObject> in(String namespace, String qualified) {
     for (var type : USUAL) {
       if (type.toString().equals(qualified)) {
         return informers.of(type).inNamespace(namespace).stream().map(ApiObject::of).toList();
       }
     }
-    // Read again, because new resources are not complete in the cache yet.
+    // List from the API server, because the cache of a newly watched resource may be incomplete.
     return other(qualified).map(type -> list(type, namespace)).orElse(List.of());
   }
 
@@ -74,7 +74,7 @@ final class Countables {
       return client.list(type, Selection.of(namespace)).items().stream().map(ApiObject::of).toList();
     } catch (Refusal refusal) {
       if (refusal.isOfUnknownResource() && others.remove(type.toString(), type)) {
-        // It may be served in another version now; else its definition is gone, and all of them with it.
+        // The resource may be served in another version now. Otherwise its CRD and all its objects are gone.
         return in(namespace, type.toString());
       }
       throw refusal;

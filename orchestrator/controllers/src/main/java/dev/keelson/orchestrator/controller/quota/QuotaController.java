@@ -33,7 +33,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Updates the status of resource quotas: their limits and the current usage.
+ * Updates the status of resource quotas: their limits and the current usage. Runs on ControlLoop workers.
  *
  * <p>A new object increases the usage first, and appears in the watch later. So a count may miss an object that is
  * already included, and writing that count could allow exceeding the quota. Therefore usage is only reduced if it was
@@ -43,10 +43,10 @@ public final class QuotaController implements Controller {
   /** kube-controller-manager's --resource-quota-sync-period. */
   private static final Duration RECOUNT = Duration.ofMinutes(5);
 
-  /** Changes come in bursts, and recently added usage may not be in the cache yet. */
+  /** The delay before a recount. Changes come in bursts, and new objects may not be in the cache yet. */
   private static final Duration GATHERING = Duration.ofMillis(500);
 
-  /** What a quota's status said after a count. */
+  /** The usage that a count wrote to a quota's status, and when. */
   private record Account(Amounts used, Instant at) {}
 
   private static final Account NEVER = new Account(Amounts.NONE, Instant.MIN);

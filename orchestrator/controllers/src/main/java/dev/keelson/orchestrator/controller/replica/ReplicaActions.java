@@ -12,7 +12,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 
-/** Executes a {@link ReplicaPlan}, and records which changes to expect in the cache. */
+/** Executes a {@link ReplicaPlan}, and records which changes to expect in the cache. Thread-safe. */
 final class ReplicaActions {
   private final PodWriter pods;
   private final Expectations expectations;
@@ -37,7 +37,7 @@ final class ReplicaActions {
     var pod = Templates.pod(owner.spec().template(), owner);
     var key = ObjectKey.of(owner);
     Runnable creation = () -> expectations.created(key, pods.create(pod.copy(), owner));
-    // In a namespace that ends, nothing is missed and nothing can be created.
+    // A terminating namespace needs no pods, so a rejection there is not a failure.
     return slowStart.run(Collections.nCopies(count, creation)).failure()
         .filter(failure -> !PodWriter.isNamespaceEnding(failure));
   }

@@ -23,12 +23,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The controller of ReplicaSets, or of ReplicationControllers. */
+/** The controller of ReplicaSets, or of ReplicationControllers. Runs on ControlLoop workers. */
 public final class ReplicaController implements Controller {
-  /** A hundred times what it costs to look at one. */
+  /** The delay before reconciling a set, per pod: a hundred times the cost of examining a pod. */
   private static final long REST_MILLIS_PER_POD = 1;
 
-  /** After a pod has only changed, which mostly concerns the status. */
+  /** The factor on that delay after a mere update of a pod, which mostly affects only the status. */
   private static final int RESTS_AFTER_UPDATE = 3;
 
   private static final int RESTING_PODS_MAX = 1_000;
@@ -88,7 +88,7 @@ public final class ReplicaController implements Controller {
   }
 
   /**
-   * Whether only the status has changed, of a set that has all its pods. To look again at once would find more pods
+   * Whether only the status of a set with all its pods has changed. Reconciling again at once would find more pods
    * ready, and write the status again, for as long as the rollout lasts.
    */
   private static boolean isEcho(ReplicaSet before, ReplicaSet after) {
@@ -98,13 +98,13 @@ public final class ReplicaController implements Controller {
         && !before.status().equals(after.status());
   }
 
-  /** The status of a large set is not updated for each pod that becomes ready, but for several at once. */
+  /** Returns a delay proportional to the set's size, so that one status update covers several pods. */
   private Duration rest(ObjectKey key, int times) {
     int pods = owners.get(key).map(ReplicaStatus::wanted).orElse(0);
     return Duration.ofMillis(REST_MILLIS_PER_POD * times * Math.min(pods, RESTING_PODS_MAX));
   }
 
-  /** The pod's controller, or without one those that may adopt it. */
+  /** The pod's controller, or without one the owners that may adopt it. */
   private Stream<ObjectKey> ownersOf(Pod pod) {
     orphans.noted(pod);
     OwnerReferences.controllerKey(pod, owners.type()).ifPresent(key -> expectations.seen(key, pod));
@@ -156,7 +156,7 @@ public final class ReplicaController implements Controller {
     return ReplicaPlan.step(new ReplicaPlan.Observed(wanted, active, related, context.clock().instant()));
   }
 
-  /** Pods of all that have the same controller as this owner, its own included. */
+  /** Returns the pods of this set and of its siblings under the same controller. */
   private List<Pod> related(ReplicaSet owner) {
     var above = OwnerReferences.controllerUid(owner);
     var siblings = above.isEmpty() ? List.of(owner) : owners.controlledBy(above);

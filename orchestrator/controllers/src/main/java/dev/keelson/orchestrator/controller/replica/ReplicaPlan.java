@@ -7,10 +7,10 @@ import java.util.List;
 
 /** Decides how many pods to create, or which to delete. */
 final class ReplicaPlan {
-  /** As many as Kubernetes' own controller does in one pass, so that one set does not hold up the others. */
+  /** The same limit as in Kubernetes, so that one set does not delay the others. */
   static final int PODS_PER_PASS_MAX = 500;
 
-  /** One pass does one thing. */
+  /** The action of one pass. */
   sealed interface Step {
     record Nothing() implements Step {}
 
@@ -24,10 +24,10 @@ final class ReplicaPlan {
   }
 
   /**
-   * What was seen.
+   * The observed state.
    *
-   * @param active the owner's pods that neither ended nor end
-   * @param related pods of the same work, those of other revisions included; only looked at when pods are too many
+   * @param active the owner's pods that are neither terminated nor terminating
+   * @param related the workload's pods of all revisions; used only for scaling down
    */
   record Observed(int wanted, List<Pod> active, List<Pod> related, Instant now) {}
 

@@ -26,7 +26,7 @@ final class ReplicaStatus {
     this.now = now;
   }
 
-  /** With new numbers and the old conditions. */
+  /** Returns the status with updated counts and unchanged conditions. */
   ReplicaSetStatus counted() {
     var labels = LabelSelector.ofLabels(owner.spec().template().metadata().labels());
     long minReady = owner.spec().minReadySeconds();
@@ -65,7 +65,7 @@ final class ReplicaStatus {
     return status;
   }
 
-  /** When the next ready pod becomes available by mere waiting. */
+  /** Returns the delay until the next ready pod becomes available. */
   Optional<Duration> nextAvailable() {
     return owner.spec().minReadySeconds() == 0 ? Optional.empty() : active.stream()
         .flatMap(pod -> Pods.untilAvailable(pod, owner.spec().minReadySeconds(), now).stream())

@@ -18,7 +18,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Reports whether a ServiceCIDR is ready, and keeps a deleted one while Services depend on it. */
+/** Marks ServiceCIDRs as ready, and blocks their deletion while Services need them. Runs on ControlLoop workers. */
 public final class ServiceCidrController implements Controller {
   private static final String FINALIZER = "networking.k8s.io/service-cidr-finalizer";
 

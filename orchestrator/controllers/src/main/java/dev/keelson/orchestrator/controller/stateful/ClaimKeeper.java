@@ -11,7 +11,7 @@ import dev.keelson.orchestrator.types.apps.v1.StatefulSet;
 import dev.keelson.orchestrator.types.core.v1.PersistentVolumeClaim;
 import java.util.Optional;
 
-/** Creates the claims of ordinals, and sets their owners. */
+/** Creates the PersistentVolumeClaims of a stateful set's pods, and sets their owners. */
 final class ClaimKeeper {
   private final ApiClient client;
   private final EventRecorder events;
@@ -27,7 +27,7 @@ final class ClaimKeeper {
     return claims.get(new ObjectKey(set.namespace(), Identity.claimName(set, template, ordinal)));
   }
 
-  /** Claims that are gone, or go with an earlier pod, hold its successor up. */
+  /** Returns a claim that is being deleted or belongs to an earlier pod. The new pod must wait until it is gone. */
   Optional<String> leaving(StatefulSet set, int ordinal) {
     var pod = Identity.podName(set, ordinal);
     return set.spec().volumeClaimTemplates().stream()
@@ -37,7 +37,7 @@ final class ClaimKeeper {
         .findFirst();
   }
 
-  /** Creates what is missing. */
+  /** Creates the missing claims of an ordinal. */
   void ensure(StatefulSet set, int ordinal) {
     for (var template : set.spec().volumeClaimTemplates()) {
       if (find(set, template, ordinal).isEmpty()) {
@@ -59,7 +59,7 @@ final class ClaimKeeper {
     }
   }
 
-  /** Writes into the claims of a pod whose they are. */
+  /** Updates the owner references of a pod's claims according to the retention policy. */
   void own(StatefulSet set, SetPod pod, int ordinal) {
     for (var template : set.spec().volumeClaimTemplates()) {
       find(set, template, ordinal)

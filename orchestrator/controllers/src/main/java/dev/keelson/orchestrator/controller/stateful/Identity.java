@@ -13,7 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** The name of an ordinal's pod, and its claims. */
+/** Builds the pod and the claims of an ordinal, with their stable names. */
 final class Identity {
   private Identity() {}
 
@@ -21,7 +21,7 @@ final class Identity {
     return set.name() + "-" + ordinal;
   }
 
-  /** The pod of an ordinal, made from the template of a revision. */
+  /** Builds the pod of an ordinal from the template of a revision. */
   static Pod pod(StatefulSet set, int ordinal, PodTemplateSpec template, String revision) {
     var pod = Templates.pod(template, set);
     var name = podName(set, ordinal);
@@ -62,14 +62,14 @@ final class Identity {
     return template.name() + "-" + podName(set, ordinal);
   }
 
-  /** Whether a claim has a name that one of an ordinal of the set has. */
+  /** Whether the claim's name belongs to an ordinal of the set. */
   static boolean isClaimOf(StatefulSet set, String claim) {
     return set.spec().volumeClaimTemplates().stream().map(template -> template.name() + "-")
         .anyMatch(prefix -> claim.startsWith(prefix)
             && SetPod.ordinal(set.name(), claim.substring(prefix.length())).isPresent());
   }
 
-  /** A claim as it is created; it belongs to the set if it shall go with it. */
+  /** Builds a claim. The set owns it if the retention policy deletes claims with the set. */
   static PersistentVolumeClaim claim(StatefulSet set, PersistentVolumeClaim template, int ordinal) {
     var claim = template.copy().setApiVersion("v1").setKind("PersistentVolumeClaim").removeStatus();
     var metadata = claim.editMetadata()

@@ -9,16 +9,14 @@ import dev.keelson.orchestrator.types.meta.v1.OwnerReference;
 import java.util.ArrayList;
 import java.util.Optional;
 
-/**
- * Decides who owns the claims, and so whether they are deleted with the pod, with the set, or not at all (KEP-1847).
- */
+/** Chooses the owner of claims, and so whether they are deleted with the pod, the set, or never (KEP-1847). */
 final class Retention {
   private Retention() {}
 
   /**
-   * The claim as it should be, if that is another than it is.
+   * Returns the claim with the right owners; empty if they are right already.
    *
-   * @param condemned whether the pod is too many
+   * @param condemned whether the pod is being scaled away
    */
   static Optional<PersistentVolumeClaim> changed(
       StatefulSet set, Pod pod, boolean condemned, PersistentVolumeClaim claim) {

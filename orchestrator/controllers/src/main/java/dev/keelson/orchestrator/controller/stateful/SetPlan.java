@@ -16,35 +16,34 @@ import java.util.TreeMap;
  * previous pods are available.
  */
 final class SetPlan {
-  /** One thing to do. */
   sealed interface Action {
-    /** A pod is made from a revision. */
+    /** Creates a pod from a revision. */
     record Create(int ordinal, String revision) implements Action {}
 
-    /** A pod that has ended makes place for its successor. */
+    /** Deletes a terminated pod, so that it is recreated. */
     record Recreate(SetPod pod) implements Action {}
 
-    /** A pod that is too many goes; its claims may go with it. */
+    /** Deletes a pod to scale down. Its claims may be deleted with it. */
     record Condemn(SetPod pod) implements Action {}
 
-    /** A pod of an old revision makes place for its successor. */
+    /** Deletes a pod of an old revision, so that it is recreated. */
     record Replace(SetPod pod) implements Action {}
 
-    /** A pod waits, perhaps for claims that are gone. */
+    /** Creates any missing claims of a pending pod. */
     record EnsureClaims(SetPod pod, int ordinal) implements Action {}
 
-    /** The claims of a pod belong to it or to the set, as the set wants it. */
+    /** Sets the owners of a pod's claims according to the retention policy. */
     record Own(SetPod pod, int ordinal) implements Action {}
 
-    /** A pod has lost the label that says who it is. */
+    /** Restores the labels with a pod's name and index. */
     record Relabel(SetPod pod) implements Action {}
   }
 
   /**
-   * What a pass knows when it begins.
+   * The observed state at the start of a pass.
    *
-   * @param pods by ordinal
-   * @param current the name of the revision before the update that goes on, or {@code update}
+   * @param pods the pods by ordinal
+   * @param current the name of the revision before the rollout in progress, or {@code update}
    * @param update the name of the newest revision
    */
   record Observed(StatefulSet set, Map<Integer, SetPod> pods, String current, String update, Instant now) {
@@ -77,7 +76,7 @@ final class SetPlan {
     return List.copyOf(plan.actions);
   }
 
-  /** Whether the plan may go on behind them. */
+  /** Plans the pods of all desired ordinals, and returns whether later phases may proceed. */
   private boolean bringUp() {
     int creations = 0;
     for (int ordinal = StatefulSets.start(set); StatefulSets.hasOrdinal(set, ordinal); ordinal++) {
@@ -170,7 +169,7 @@ final class SetPlan {
     }
   }
 
-  /** A pod that has ended is deleted in any case. */
+  /** Replaces a pod, unless it has terminated and so is already being recreated. */
   private void replace(SetPod pod) {
     if (!pod.hasEnded()) {
       actions.add(new Action.Replace(pod));

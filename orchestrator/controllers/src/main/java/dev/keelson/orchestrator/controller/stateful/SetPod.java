@@ -17,7 +17,7 @@ record SetPod(Pod object) {
     return object.name();
   }
 
-  /** The number after the set's name; empty if there is none. */
+  /** Parses the ordinal from a pod's name; empty if the name does not fit the set. */
   static OptionalInt ordinal(String set, String pod) {
     if (!pod.startsWith(set + "-")) {
       return OptionalInt.empty();
@@ -31,7 +31,7 @@ record SetPod(Pod object) {
     }
   }
 
-  /** The name of the revision that it was made from. */
+  /** Returns the name of the pod's revision. */
   String revision() {
     return object.label(REVISION);
   }
@@ -64,7 +64,7 @@ record SetPod(Pod object) {
     return isRunningAndReady() && !isTerminating();
   }
 
-  /** Whether its labels contain its name and index. */
+  /** Whether the pod's pod-name label is correct. */
   boolean knowsItself() {
     return object.label(NAME).equals(name());
   }

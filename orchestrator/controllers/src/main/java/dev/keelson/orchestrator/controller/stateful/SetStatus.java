@@ -36,7 +36,7 @@ final class SetStatus {
     return (int) observed.pods().values().stream().filter(kind).count();
   }
 
-  /** When the next ready pod becomes available by waiting. */
+  /** Returns the delay until the next ready pod becomes available. */
   static Optional<Duration> untilAvailable(SetPlan.Observed observed) {
     return observed.pods().values().stream()
         .flatMap(pod ->

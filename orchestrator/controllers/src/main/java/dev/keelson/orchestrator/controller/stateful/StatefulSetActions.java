@@ -13,7 +13,7 @@ import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.types.apps.v1.StatefulSet;
 import dev.keelson.orchestrator.types.core.v1.Pod;
 
-/** Executes plans, one action after the other. */
+/** Executes the actions of a {@link SetPlan}. Thread-safe, because the actions of a batch run concurrently. */
 final class StatefulSetActions {
   private final ApiClient client;
   private final EventRecorder events;
@@ -54,7 +54,7 @@ final class StatefulSetActions {
     }
   }
 
-  /** Claims first: a pod that finds none could not be scheduled. */
+  /** Creates the claims and then the pod, which could not be scheduled without them. */
   private void create(StatefulSet set, int ordinal, String revision, Revisions revisions) {
     var leaving = claims.leaving(set, ordinal);
     if (leaving.isPresent()) {
@@ -72,7 +72,7 @@ final class StatefulSetActions {
       client.create(Pod.TYPE, pod.namespace(), pod);
       recordEvent(set, "create", pod.name());
     } catch (Refusal refusal) {
-      // The cache is behind, or the name is taken: which of them, the next pass will see.
+      // The next pass finds out whether the cache was stale or another pod has the name.
       if (refusal.reason() != Reason.ALREADY_EXISTS) {
         fail(set, "create", pod.name(), refusal);
       }

@@ -31,7 +31,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** The controller of StatefulSets: maintains pods with ordinals, in order. */
+/** The controller of StatefulSets: maintains pods with ordinals, in order. Runs on ControlLoop workers. */
 public final class StatefulSetController implements Controller {
   private final ApiClient client;
   private final InstantSource clock;
@@ -70,7 +70,7 @@ public final class StatefulSetController implements Controller {
       after.ifPresent(orphans::noted);
       Stream.of(before, after).flatMap(Optional::stream).flatMap(this::setsOf).distinct().forEach(sources::wake);
     });
-    // What a pod waits for may be that an earlier claim of its name is gone.
+    // A new pod may be waiting for the deletion of its predecessor's claim.
     sources.on(PersistentVolumeClaim.TYPE, (before, after) -> {
       if (after.isEmpty()) {
         before.stream().flatMap(this::setsWithClaim).forEach(sources::wake);
@@ -114,7 +114,7 @@ public final class StatefulSetController implements Controller {
     return new SetPlan.Observed(set, podsOf(set), current.orElse(newest), newest, clock.instant());
   }
 
-  /** Pods with a name of the set; others are ignored, whatever their labels are. */
+  /** Returns the set's pods by ordinal. Ignores pods with other names, whatever their labels are. */
   private Map<Integer, SetPod> podsOf(StatefulSet set) {
     var candidates = new ArrayList<>(pods.controlledBy(set.uid()));
     candidates.addAll(orphans.in(set.namespace()));

@@ -31,17 +31,17 @@ final class StatefulSets {
     return set.spec().updateStrategy().type() == StatefulSetUpdateStrategyType.ON_DELETE;
   }
 
-  /** How many of the first pods stay as they are. */
+  /** Returns how many of the lowest ordinals an update skips. */
   static int partition(StatefulSet set) {
     return updatesOnDelete(set) ? 0 : set.spec().updateStrategy().rollingUpdate().partition().orElse(0);
   }
 
-  /** Whether claims go with the set. */
+  /** Whether claims are deleted with the set. */
   static boolean deletesClaims(StatefulSet set) {
     return set.spec().persistentVolumeClaimRetentionPolicy().whenDeleted().equals("Delete");
   }
 
-  /** Whether claims go with pods that are too many. */
+  /** Whether claims are deleted when the set is scaled down. */
   static boolean deletesClaimsWhenScaled(StatefulSet set) {
     return set.spec().persistentVolumeClaimRetentionPolicy().whenScaled().equals("Delete");
   }

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 final class Expiry {
   private Expiry() {}
 
-  /** Empty for jobs that are not finished, have no time to live, or are being deleted already. */
+  /** Returns the expiry time; empty if the job is unfinished, has no TTL, or is already being deleted. */
   static Optional<Instant> of(Job job) {
     var seconds = job.spec().ttlSecondsAfterFinished();
     if (seconds.isEmpty() || job.isDeleting()) {

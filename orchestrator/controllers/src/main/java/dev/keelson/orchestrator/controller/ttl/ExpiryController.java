@@ -15,7 +15,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Optional;
 
-/** Deletes finished jobs with their pods after {@code ttlSecondsAfterFinished}. */
+/** Deletes finished jobs with their pods after {@code ttlSecondsAfterFinished}. Runs on ControlLoop workers. */
 public final class ExpiryController implements Controller {
   private final ApiClient client;
   private final Lister<Job> jobs;
@@ -50,7 +50,7 @@ public final class ExpiryController implements Controller {
     return Expiry.of(job).map(end -> Duration.between(clock.instant(), end));
   }
 
-  /** Reads the job again, because its time may have been extended, and a deletion cannot be undone. */
+  /** Reads the job again, because its TTL may have been extended, and a deletion cannot be undone. */
   private Outcome expire(ObjectKey key) {
     try {
       var job = client.get(Job.TYPE, key);

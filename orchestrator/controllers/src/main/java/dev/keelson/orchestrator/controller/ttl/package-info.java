@@ -1,7 +1,8 @@
 /**
  * Deletes finished jobs after their time to live.
  *
- * <p>Enter at {@link dev.keelson.orchestrator.controller.ttl.ExpiryController}. The API server has the state.
+ * <p>Enter at {@link dev.keelson.orchestrator.controller.ttl.ExpiryController}. It runs on the workers of its control
+ * loop, and has no state.
  *
  * <p>Must not know: how jobs run.
  */

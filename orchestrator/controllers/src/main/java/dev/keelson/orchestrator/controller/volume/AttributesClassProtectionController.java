@@ -12,7 +12,7 @@ import dev.keelson.orchestrator.types.core.v1.PersistentVolumeClaim;
 import dev.keelson.orchestrator.types.storage.v1.VolumeAttributesClass;
 import dev.keelson.orchestrator.volume.AttributesClasses;
 
-/** Keeps a deleted VolumeAttributesClass as long as a volume or a claim refers to it. */
+/** Keeps a deleted VolumeAttributesClass as long as a volume or a claim refers to it. Runs on ControlLoop workers. */
 public final class AttributesClassProtectionController implements Controller {
   private final ApiClient client;
   private final Lister<VolumeAttributesClass> classes;

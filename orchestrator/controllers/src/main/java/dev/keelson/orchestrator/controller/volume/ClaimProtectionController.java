@@ -15,7 +15,7 @@ import dev.keelson.orchestrator.volume.VolumeAnnotations;
 import dev.keelson.orchestrator.volume.VolumeClaims;
 import java.util.Collection;
 
-/** Keeps a deleted claim as long as a pod uses it. */
+/** Keeps a deleted claim as long as a pod uses it. Runs on ControlLoop workers. */
 public final class ClaimProtectionController implements Controller {
   private final ApiClient client;
   private final Lister<PersistentVolumeClaim> claims;
@@ -45,13 +45,13 @@ public final class ClaimProtectionController implements Controller {
     return Outcome.SETTLED;
   }
 
-  /** A pod that is not in the cache yet must not lose its claim, so the server is asked. */
+  /** Whether a pod uses the claim. Confirms a no with the API server, because the cache may lack a new pod. */
   private boolean isUsed(PersistentVolumeClaim claim) {
     var namespace = claim.namespace();
     return isUsed(claim, pods.inNamespace(namespace)) || isUsed(claim, client.list(Pod.TYPE, Selection.of(namespace)));
   }
 
-  /** A pod without a node cannot start any more once the claim is being deleted. */
+  /** Whether a scheduled pod uses the claim. An unscheduled pod cannot start once the claim is being deleted. */
   static boolean isUsed(PersistentVolumeClaim claim, Collection<Pod> pods) {
     return pods.stream().anyMatch(pod -> !pod.spec().nodeName().isEmpty()
         && VolumeClaims.usedBy(pod).contains(ObjectKey.of(claim)) && mayBeMounted(claim, pod));

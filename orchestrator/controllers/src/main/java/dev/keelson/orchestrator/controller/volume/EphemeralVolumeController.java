@@ -19,7 +19,7 @@ import dev.keelson.orchestrator.types.core.v1.Volume;
 import dev.keelson.orchestrator.types.meta.v1.ObjectMeta;
 import java.util.List;
 
-/** Creates the claims of ephemeral volumes. They are deleted with their pod, which owns them. */
+/** Creates the claims of ephemeral volumes, owned by their pods. Runs on ControlLoop workers. */
 public final class EphemeralVolumeController implements Controller {
   private final ApiClient client;
   private final EventRecorder events;

@@ -19,7 +19,10 @@ import dev.keelson.orchestrator.volume.PersistentVolumes;
 import dev.keelson.orchestrator.volume.VolumeClaims;
 import java.util.Optional;
 
-/** Reports claims that wait for a driver's resizer, and tells the resizer which translated volumes are its own. */
+/**
+ * Reports claims that wait for a CSI resizer, and names the resizer in the claims of migrated in-tree volumes. Runs on
+ * ControlLoop workers.
+ */
 public final class ExpandController implements Controller {
   private static final String RESIZER = "volume.kubernetes.io/storage-resizer";
 

@@ -10,7 +10,7 @@ import dev.keelson.orchestrator.object.ObjectKey;
 import dev.keelson.orchestrator.types.core.v1.PersistentVolume;
 import dev.keelson.orchestrator.types.core.v1.PersistentVolumePhase;
 
-/** Keeps a deleted volume as long as it is bound to a claim. */
+/** Keeps a deleted volume as long as it is bound to a claim. Runs on ControlLoop workers. */
 public final class VolumeProtectionController implements Controller {
   private final ApiClient client;
   private final Lister<PersistentVolume> volumes;
