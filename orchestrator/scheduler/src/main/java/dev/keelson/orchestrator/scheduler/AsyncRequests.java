@@ -9,13 +9,13 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Requests that the scheduling thread does not wait for, each on a virtual thread, at most ERRANDS_MAX at a time. */
+/** Sends API requests that the scheduling thread does not wait for, each on a virtual thread. Limits their number. */
 final class AsyncRequests implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(AsyncRequests.class);
 
   private final Semaphore places = new Semaphore(Limits.ERRANDS_MAX);
 
-  /** Waits until all are done, for a limited time: a successor must not conflict with them. */
+  /** Waits a limited time for running requests, so that they do not conflict with the next leader's. */
   @Override
   public void close() {
     try {
@@ -27,7 +27,7 @@ final class AsyncRequests implements AutoCloseable {
     }
   }
 
-  /** Whether all requests were granted; after the first refusal, no more are made. */
+  /** Runs the requests in order until one fails, and returns whether all succeeded. */
   static boolean succeed(List<Runnable> requests) {
     try {
       requests.forEach(Runnable::run);
@@ -38,7 +38,7 @@ final class AsyncRequests implements AutoCloseable {
     }
   }
 
-  /** Waits for a place, not for the errand. */
+  /** Starts a request, and blocks only while too many are running. */
   void send(Runnable request) throws InterruptedException {
     places.acquire();
     Threads.start("scheduler-errand", () -> {

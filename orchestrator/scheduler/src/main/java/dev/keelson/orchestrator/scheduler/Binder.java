@@ -11,7 +11,7 @@ import dev.keelson.orchestrator.types.core.v1.Pod;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Binds a pod to its node. The API server makes sure that no pod is bound twice. */
+/** Binds a pod to its node. The API server makes sure that no pod is bound twice. Runs on AsyncRequests threads. */
 final class Binder {
   private static final Logger LOG = LoggerFactory.getLogger(Binder.class);
 

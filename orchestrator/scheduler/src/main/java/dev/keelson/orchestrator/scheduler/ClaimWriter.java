@@ -18,7 +18,10 @@ import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Writes allocations and reservations to ResourceClaims, each with the claim's version as a precondition. */
+/**
+ * Writes allocations and reservations to ResourceClaims, each with the claim's version as a precondition. Runs on
+ * AsyncRequests threads.
+ */
 final class ClaimWriter {
   private static final Logger LOG = LoggerFactory.getLogger(ClaimWriter.class);
   private static final String FINALIZER = "resource.kubernetes.io/delete-protection";
@@ -29,7 +32,7 @@ final class ClaimWriter {
   private final ApiClient client;
   private final InstantSource clock;
 
-  /** What came of a reservation. */
+  /** The result of writing a reservation. */
   enum Outcome {
     WRITTEN,
     REFUSED,
@@ -37,7 +40,7 @@ final class ClaimWriter {
     UNKNOWN
   }
 
-  /** {@code version} is the first one of the claim that shows the outcome. */
+  /** A reservation with its outcome, and the claim's first resourceVersion that shows the outcome. */
   record Write(Reservation reservation, Outcome outcome, long version) {}
 
   ClaimWriter(ApiClient client, InstantSource clock) {
@@ -49,7 +52,7 @@ final class ClaimWriter {
     return Long.parseLong(claim.metadata().resourceVersion());
   }
 
-  /** One result for each; nothing is written after the first failure. */
+  /** Writes the reservations in order until one fails, and returns a result for each. */
   List<Write> reserve(PodInfo pod, List<Reservation> reservations) {
     var writes = new ArrayList<Write>();
     for (var reservation : reservations) {

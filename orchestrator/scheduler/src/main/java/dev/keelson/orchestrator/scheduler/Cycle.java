@@ -34,8 +34,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Schedules one pod: decides on a snapshot, assumes the result immediately, and lets other threads write it. Owned by
- * the scheduling thread.
+ * Schedules one pod: decides on a snapshot, assumes the result immediately, and lets other threads write it. Only the
+ * worker "scheduler" uses it; those threads return their results through the {@link Inbox}.
  */
 final class Cycle implements AutoCloseable {
   private final LiveScheduler.Dependencies dependencies;
@@ -119,7 +119,7 @@ final class Cycle implements AutoCloseable {
     }
   }
 
-  /** The pod's next attempt allocates the claim like any other. */
+  /** Writes the claim for extended resources, and requeues the pod. Its next attempt allocates the claim. */
   private void writeClaim(PodInfo pod, Pod object, Optional<ExtendedClaim> claim) throws InterruptedException {
     ended(queue.handedOut(pod.uid()), object, Result.UNSCHEDULABLE);
     queue.retry(pod.uid(), dependencies.clock().instant());
@@ -132,7 +132,7 @@ final class Cycle implements AutoCloseable {
     var node = assignment.node();
     var reservations = PodClaims.reservations(pod, deviceObjects, node.facts());
     if (reservations.isEmpty()) {
-      // A claim or a class has changed at the same moment.
+      // A claim or a class changed concurrently.
       failed(pod, assignment.object(), node.name());
       return;
     }
@@ -194,7 +194,7 @@ final class Cycle implements AutoCloseable {
     }
     var choice = VolumeChoice.on(node.facts(), claims);
     if (choice.isEmpty()) {
-      // The volume was bound to another claim at the same moment.
+      // The volume was bound to another claim concurrently.
       failed(pod, object, node.name());
       return;
     }

@@ -22,11 +22,11 @@ import java.util.function.Supplier;
 
 /**
  * Allocates and reserves the claims of a pod before the pod is bound, and waits for the binding conditions of their
- * devices. Devices count as allocated from the decision until the informer shows its outcome. Owned by the scheduling
- * thread, except for writing.
+ * devices. Devices count as allocated from the decision until the informer shows its outcome. The worker "scheduler"
+ * owns all state; the requests that it returns run on other threads.
  */
 final class DeviceBinder {
-  /** Longer than an API server works on a request. */
+  /** How long a write with an unknown outcome may still take effect: longer than the API server's request timeout. */
   private static final Duration DOUBT = Duration.ofSeconds(70);
 
   private final ApiClient client;
@@ -48,7 +48,7 @@ final class DeviceBinder {
   private record Wait(Assignment assignment, List<Write> writes, Instant end) {}
 
   /**
-   * A pod that waits no more.
+   * The result of a pod's wait for its devices.
    *
    * @param abandoned claims whose devices were not prepared in time
    */
@@ -115,7 +115,7 @@ final class DeviceBinder {
     return freed;
   }
 
-  /** The pods that need not wait any longer, because claims have changed or time has passed. */
+  /** Ends and returns the waits that have succeeded, failed or timed out. */
   List<Ended> look() {
     if (waits.isEmpty()) {
       return List.of();

@@ -12,7 +12,7 @@ import dev.keelson.orchestrator.status.Reason;
 import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.types.core.v1.Pod;
 
-/** Executes a preemption: sets a condition on the victims, then deletes them. */
+/** Executes a preemption: sets a condition on the victims, then deletes them. Runs on AsyncRequests threads. */
 final class Evictions {
   private final ApiClient client;
   private final Lister<Pod> pods;
@@ -44,7 +44,7 @@ final class Evictions {
       events.record(victim, EventType.NORMAL, "Preempted",
           "Preempted by pod " + preemptor.uid() + " on node " + node);
     } catch (Refusal refused) {
-      // It has gone by itself.
+      // NOT_FOUND means that the victim is already gone.
       if (refused.reason() != Reason.NOT_FOUND) {
         throw refused;
       }

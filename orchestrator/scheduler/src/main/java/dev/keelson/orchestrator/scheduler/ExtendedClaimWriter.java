@@ -29,7 +29,9 @@ record ExtendedClaimWriter(ApiClient client, EventRecorder events) {
     return pod.status().extendedResourceClaimStatus().resourceClaimName();
   }
 
-  /** @param claim empty if the pod no longer needs the one that it has */
+  /**
+   * @param claim empty if the pod no longer needs its claim
+   */
   void write(Pod pod, Optional<ExtendedClaim> claim) {
     try {
       claim.ifPresent(this::create);
@@ -48,14 +50,14 @@ record ExtendedClaimWriter(ApiClient client, EventRecorder events) {
     }
   }
 
-  /** Looks first, because a quota that the claim has used up would refuse it before the server finds that it exists. */
+  /** Creates the claim unless it exists. Checks first, because an exhausted quota would hide that it exists. */
   private void create(ExtendedClaim claim) {
     if (client.find(ResourceClaim.TYPE, ObjectKey.of(claim.object())).isEmpty()) {
       client.create(ResourceClaim.TYPE, claim.object().namespace(), claim.object());
     }
   }
 
-  /** With the pod's version as a precondition, because a binding that seemed to fail may have succeeded. */
+  /** Names the claim in this version of the pod only, because a binding that seemed to fail may have succeeded. */
   private Pod record(Pod pod, Optional<ExtendedClaim> claim) {
     var patch = Pod.empty();
     patch.editMetadata().setResourceVersion(pod.metadata().resourceVersion());
@@ -66,7 +68,7 @@ record ExtendedClaimWriter(ApiClient client, EventRecorder events) {
     return client.patch(Pod.TYPE, ObjectKey.of(pod), Patch.merge(patch).status());
   }
 
-  /** While a claim is reserved for a pod that exists, its finalizer would keep the devices. */
+  /** Deletes the pod's former claim. Clears its reservation first, or its finalizer would keep the devices. */
   private void delete(ResourceClaim claim, Pod pod) {
     if (claim.metadata().ownerReferences().stream().anyMatch(owner -> owner.uid().equals(pod.uid()))) {
       if (!claim.status().isEmpty()) {

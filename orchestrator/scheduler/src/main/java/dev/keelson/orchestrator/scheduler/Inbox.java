@@ -11,12 +11,12 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * Changes that the scheduling thread has not processed yet. Any thread adds, one takes.
+ * Changes that the scheduling thread has not processed yet. Any thread may add; only the worker "scheduler" takes.
  *
  * <p>Its size is limited: each object is in it once, however often it changes, and each request returns once.
  */
 final class Inbox {
-  /** Something to look at. */
+  /** A change or a result to process. */
   sealed interface Item {
     record Pod(ObjectKey key) implements Item {}
 
@@ -28,7 +28,7 @@ final class Inbox {
 
     record Devices(Change.DevicesChanged change) implements Item {}
 
-    /** An errand came back; what is to be done with that. */
+    /** The continuation of a finished API request. */
     record Returned(Runnable then) implements Item {}
   }
 
@@ -46,7 +46,7 @@ final class Inbox {
     }
   }
 
-  /** All that is there, the oldest first; waits at most so long for the first. */
+  /** Takes all items, oldest first. Waits up to the timeout if there are none. */
   List<Item> take(Duration timeout) throws InterruptedException {
     lock.lockInterruptibly();
     try {

@@ -21,7 +21,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Reads services, owners, namespaces, volumes and devices from informers. */
+/**
+ * Reads services, owners, namespaces, volumes and devices from informers. Only the worker "scheduler" uses an instance,
+ * or the thread of one request for an explanation.
+ */
 final class InformedCluster implements ClusterObjects {
   private final Lister<Service> services;
   private final Lister<Namespace> namespaces;
@@ -41,7 +44,7 @@ final class InformedCluster implements ClusterObjects {
     controllers = informers.of(ReplicationController.TYPE);
   }
 
-  /** What all services that mean the pod, and its owner, select by. */
+  /** Combines the selectors of the pod's services and of its owner. */
   @Override
   public Optional<LabelSelector> siblings(PodInfo pod) {
     var id = pod.id();

@@ -18,8 +18,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads claims, slices and classes from informers, and adds the allocations that the informer does not have yet. For
- * the scheduling thread.
+ * Reads claims, slices and classes from informers, and adds the allocations that the informer does not have yet. Only
+ * the worker "scheduler" uses an instance, or the thread of one request for an explanation.
  */
 final class InformedDevices implements DeviceObjects {
   static final List<ObjectType<?>> TYPES = List.of(ResourceClaim.TYPE, ResourceSlice.TYPE, DeviceClass.TYPE);
@@ -34,13 +34,16 @@ final class InformedDevices implements DeviceObjects {
   private @Nullable Inventory inventory;
   private @Nullable List<DeviceClass> classes;
 
-  /** It starts no informer until it is asked. */
+  /** Starts no informer; each starts at its first use. */
   InformedDevices(Informers informers, InstantSource clock) {
     this.clock = clock;
     this.informers = informers;
   }
 
-  /** An attempt reads the classes once. If only its filters saw a new one, the pod would be bound without a device. */
+  /**
+   * Starts an attempt, which reads the classes once. If only its filters saw a new class, the pod would be bound
+   * without a device.
+   */
   void beginAttempt() {
     classes = null;
   }
@@ -49,7 +52,7 @@ final class InformedDevices implements DeviceObjects {
     inventory = null;
   }
 
-  /** From now on, the devices count as allocated. */
+  /** Counts the devices as allocated from now on. */
   void assume(ResourceClaim claim, AllocationResult allocation) {
     assumed.put(claim.uid(), allocation);
   }

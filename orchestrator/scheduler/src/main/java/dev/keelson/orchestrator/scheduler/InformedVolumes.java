@@ -28,8 +28,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Reads volumes, claims and classes from informers, without volumes that were assigned recently. For the scheduling
- * thread.
+ * Reads volumes, claims and classes from informers, without volumes that were assigned recently. Only the worker
+ * "scheduler" uses an instance, or the thread of one request for an explanation.
  */
 final class InformedVolumes {
   private final Lister<PersistentVolumeClaim> claims;
@@ -41,7 +41,7 @@ final class InformedVolumes {
   private final Lister<CSIStorageCapacity> capacities;
   private final Lister<VolumeAttachment> attachments;
 
-  /** Volumes that were promised to claims, until that is seen in them. */
+  /** The claim for which each volume is reserved, until the cache shows the binding. */
   private final Map<String, ObjectKey> promised = new HashMap<>();
 
   InformedVolumes(Informers informers) {
@@ -67,7 +67,7 @@ final class InformedVolumes {
     promised.put(volume, claim);
   }
 
-  /** It was given, or will not be. */
+  /** Drops a claim's reservation after its binding has completed or failed. */
   void settle(ObjectKey claim) {
     promised.values().removeIf(claim::equals);
   }
@@ -116,7 +116,7 @@ final class InformedVolumes {
         .anyMatch(object -> object.spec().accessModes().contains(PersistentVolumeAccessMode.READ_WRITE_ONCE_POD));
   }
 
-  /** Binding takes several writes, and the volume's informer may lag. The claim counts all that time. */
+  /** Returns a claim's attachment. An unbound claim counts too, since binding takes several writes and caches lag. */
   Optional<Attachment> attachment(ObjectKey key) {
     return claims.get(key).flatMap(claim -> {
       var volume = volumeObject(claim.spec().volumeName());
@@ -148,7 +148,7 @@ final class InformedVolumes {
         .map(claim -> VolumeReader.capacity(claim, capacities.all())).orElse(VolumeTopology.EVERYWHERE);
   }
 
-  /** Once a node is selected, its room may already exclude the claim. The binder deselects a node that is full. */
+  /** Returns 0 once a node is selected, as it may have deducted the claim. The binder deselects full nodes. */
   long roomNeeded(ObjectKey key) {
     return claims.get(key).filter(claim -> VolumeClaims.selectedNode(claim).isEmpty()
             && classes.get(ObjectKey.of(VolumeClaims.storageClass(claim))).filter(LocalStorage::isSized).isPresent())

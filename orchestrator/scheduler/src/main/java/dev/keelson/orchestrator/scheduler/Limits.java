@@ -5,15 +5,15 @@ import java.time.Duration;
 /** The limits of the live scheduler. */
 final class Limits {
   /**
-   * Requests under way to the API server. More would only wait there: it works on a few dozen at a time. The scheduling
-   * thread waits for a place, so decisions never run away from what is carried out.
+   * The limit on concurrent API requests; the server handles only a few dozen at a time. The scheduling thread blocks
+   * at this limit, so that decisions do not run far ahead of bindings.
    */
   static final int ERRANDS_MAX = 48;
 
-  /** A leader that steps back has 5 s until another may lead (election terms: 15 s less 10 s). */
+  /** The wait for running requests at shutdown. Another process may lead after 5 s (15 s lease less 10 s deadline). */
   static final Duration ERRAND_END_MAX = Duration.ofSeconds(4);
 
-  /** With nothing to do, the thread looks again after so long at the latest. */
+  /** The longest time for which the idle scheduling thread sleeps. */
   static final Duration IDLE_MAX = Duration.ofSeconds(30);
 
   /** Requests for an explanation that wait while another one is computed. */

@@ -34,7 +34,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Explains pods that have no node, one at a time, whether or not this process leads. It shares the informers of the
- * scheduler and the controllers where they run, and otherwise starts them for as long as requests arrive. Any thread.
+ * scheduler and the controllers where they run, and otherwise starts them for as long as requests arrive. Thread-safe:
+ * each request runs on its caller's thread, under one lock.
  */
 public final class LiveExplainer implements AutoCloseable {
   private final InformerPool pool;
@@ -50,7 +51,7 @@ public final class LiveExplainer implements AutoCloseable {
   }
 
   /**
-   * Blocks.
+   * Explains why a pod has no node. Blocks.
    *
    * @param seesCluster whether the user may list nodes and the pods of all namespaces
    * @throws Refusal 429 if too many requests wait, 503 if the cluster's state cannot be read in time

@@ -60,7 +60,7 @@ public final class LiveScheduler implements AutoCloseable {
   private final Lister<Pod> pods;
   private final Worker worker;
 
-  /** To the world outside. */
+  /** The services that the scheduler uses. */
   public record Dependencies(ApiClient client, EventRecorder events, InstantSource clock, RandomGenerator random,
       SchedulerMetrics metrics) {}
 
@@ -76,11 +76,11 @@ public final class LiveScheduler implements AutoCloseable {
     worker = Workers.SYSTEM.named("scheduler").onPlatformThread().cleanUp(metrics::leave).build(this::step);
   }
 
-  /** Starts; the first pod is placed when all that there is is known. */
+  /** Starts a scheduler, which places its first pod when the informers have synced. */
   public static LiveScheduler start(Dependencies dependencies, Informers informers,
       SchedulerConfiguration configuration) {
     var scheduler = new LiveScheduler(dependencies, informers, configuration);
-    // Without the informers for devices: an older server forbids them, and other pods must not wait for that.
+    // Do not wait for the device informers: an older server forbids them, which must not block other pods.
     var synced = informers.synced();
     scheduler.listen(informers);
     var _ = synced.thenRun(scheduler.worker::start);
@@ -121,7 +121,7 @@ public final class LiveScheduler implements AutoCloseable {
     after.or(() -> before).map(ObjectKey::of).map(item).ifPresent(inbox::put);
   }
 
-  /** Afterwards nothing is decided any more, and what was decided has been carried out. */
+  /** Stops scheduling, and waits for the requests in flight. */
   @Override
   public void close() {
     worker.cancel();
@@ -145,7 +145,7 @@ public final class LiveScheduler implements AutoCloseable {
     return Next.now();
   }
 
-  /** Until a pod's time has come. */
+  /** Returns the time until the next backoff or binding timeout expires. */
   private Duration timeout() {
     var now = clock.instant();
     var timeout = cycle.nextTimeout();
@@ -180,7 +180,7 @@ public final class LiveScheduler implements AutoCloseable {
     try {
       cycle.schedule(queued.pod(), object.get());
     } catch (RuntimeException broken) {
-      // One pod that cannot be reckoned with must not keep the others from their nodes.
+      // An error with one pod must not stop the scheduling of others.
       LOG.error("Failed to schedule pod {}; will retry", id.path(), broken);
       queue.retry(id.uid(), clock.instant());
     }

@@ -18,7 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** Updates cluster state and queue from the informers, object by object. Owned by the scheduling thread. */
+/** Updates cluster state and queue from the informers, object by object. Only the worker "scheduler" uses it. */
 final class Observation {
   private final Lister<Pod> pods;
   private final Lister<Node> nodes;
@@ -26,7 +26,7 @@ final class Observation {
   private final SchedulingQueue queue;
   private final Predicate<String> isOurs;
 
-  /** As they were when they were looked at last. */
+  /** The last processed version of each pod. */
   private final Map<ObjectKey, PodInfo> known = new HashMap<>();
 
   /** {@code isOurs}: whether pods of that schedulerName are placed here. */
@@ -84,7 +84,7 @@ final class Observation {
     known.remove(key);
     queue.remove(pod.uid());
     var nominated = state.nominatedNode(pod.uid()).map(pod::on);
-    // Also if the pod was only assumed to be on its node, and will not be confirmed any more, or was about to be bound.
+    // The pod's resources are freed even if it was only assumed on a node, or nominated for one.
     state.removePod(pod.uid()).or(() -> nominated).ifPresent(held -> queue.changed(new Change.PodGone(held), now));
   }
 
@@ -111,7 +111,7 @@ final class Observation {
     if (!nominated.isEmpty()) {
       state.nominate(pod, nominated);
     } else if (before.filter(old -> !old.placement().nominatedNode().isEmpty()).isPresent()) {
-      // It was taken back. Where there was none before, one that was decided on here may not be written yet.
+      // The nomination was cleared. If the pod had none before, a new one may just not be written yet.
       giveRoomBack(pod, now);
     }
     if (!state.holds(pod.uid())) {

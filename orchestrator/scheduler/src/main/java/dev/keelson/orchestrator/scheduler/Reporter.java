@@ -10,7 +10,7 @@ import dev.keelson.orchestrator.value.Times;
 import java.time.InstantSource;
 import java.util.Optional;
 
-/** Writes the result of scheduling to the pod's status, if it has changed. */
+/** Writes the result of scheduling to the pod's status, if it has changed. Runs on AsyncRequests threads. */
 final class Reporter {
   private final ApiClient client;
   private final InstantSource clock;
@@ -21,9 +21,9 @@ final class Reporter {
   }
 
   /**
-   * A pod found no node.
+   * Marks a pod as unschedulable.
    *
-   * @param nominatedNode where pods are evicted for it; empty for none any more; absent leaves it as it is
+   * @param nominatedNode the new nominated node; an empty string clears it, and an empty Optional keeps it
    */
   void unschedulable(Pod pod, String message, Optional<String> nominatedNode) {
     var nominated = nominatedNode.filter(node -> !node.equals(pod.status().nominatedNodeName()));
@@ -33,7 +33,7 @@ final class Reporter {
     }
   }
 
-  /** A pod has to go. */
+  /** Marks a pod as the victim of a preemption. */
   void disrupted(Pod pod, String message) {
     var condition = condition("DisruptionTarget", "True", "PreemptionByScheduler", message);
     if (!has(pod, condition)) {
@@ -41,7 +41,7 @@ final class Reporter {
     }
   }
 
-  /** No pods are evicted for it any more. */
+  /** Clears a pod's nominated node. */
   void preemptionEnded(ObjectKey pod) {
     var body = Pod.empty();
     body.editStatus().setNull(PodStatus.NOMINATED_NODE_NAME_FIELD);
@@ -55,7 +55,7 @@ final class Reporter {
   private void patch(Pod pod, PodCondition condition, Optional<String> nominatedNode) {
     var old = old(pod, condition);
     var same = old.status().equals(condition.status());
-    // When it became so, not when it was last said.
+    // The transition time changes only with the status.
     condition.setLastTransitionTimeText(same ? old.lastTransitionTimeText() : Times.seconds(clock.instant()));
     if (pod.metadata().generation() > 0) {
       condition.setObservedGeneration(pod.metadata().generation());

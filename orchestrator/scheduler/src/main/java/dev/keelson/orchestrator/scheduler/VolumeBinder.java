@@ -25,8 +25,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Binds the claims of a pod to the chosen volumes before the pod is bound: reserves existing volumes, tells
- * provisioners the node, and waits until the binder has finished. Owned by the scheduling thread, except for writing.
+ * Binds the claims of a pod to the chosen volumes before the pod is bound: reserves existing volumes, annotates claims
+ * with the selected node, and waits for the binder controller. The worker "scheduler" owns all state; the writes run on
+ * other threads.
  */
 final class VolumeBinder {
   private final ApiClient client;
@@ -37,14 +38,14 @@ final class VolumeBinder {
   /**
    * The volumes chosen for a pod on a node.
    *
-   * @param before by the claim's name, the claim or the volume that is written, as it was before
+   * @param before the claim or volume as it was before the write, by claim name
    */
   record Order(PodInfo pod, Pod object, String node, VolumeChoice choice, Map<String, ApiObject> before,
       List<Runnable> writes) {}
 
   private record Wait(Order order, Instant end) {}
 
-  /** A pod that waits no more, and why its claims are not bound if they are not. */
+  /** The result of a pod's wait for its volumes. */
   record Ended(Order order, Optional<String> failure) {}
 
   VolumeBinder(ApiClient client, InformedVolumes volumes, Lister<Node> nodes) {
@@ -53,7 +54,7 @@ final class VolumeBinder {
     this.nodes = nodes;
   }
 
-  /** What has to be written for a choice; other claims cannot get these volumes from now on. */
+  /** Reserves the chosen volumes, and returns the writes that bind them. */
   Order order(PodInfo pod, Pod object, String node, VolumeChoice choice) {
     var writes = new ArrayList<Runnable>();
     var before = new HashMap<String, ApiObject>();
@@ -92,7 +93,7 @@ final class VolumeBinder {
     }
   }
 
-  /** Everything has been written; {@link #look} checks the result. */
+  /** Starts waiting for the bindings after the writes. {@link #look} checks the result. */
   void await(Order order, Instant end) {
     waits.put(order.pod().uid(), new Wait(order, end));
   }
@@ -102,7 +103,7 @@ final class VolumeBinder {
     return waits.values().stream().map(Wait::end).min(Comparator.naturalOrder());
   }
 
-  /** The pods that need not wait any longer, because volumes have changed or time has passed. */
+  /** Ends and returns the waits that have succeeded, failed or timed out. */
   List<Ended> look(Instant now) {
     if (waits.isEmpty()) {
       return List.of();

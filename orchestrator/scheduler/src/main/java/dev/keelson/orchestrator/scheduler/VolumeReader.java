@@ -55,7 +55,7 @@ final class VolumeReader {
     return AzureVolumes.driverReplacing(named).orElse(named);
   }
 
-  /** Where one of these CSIStorageCapacities suffices for a claim. One without a topology is reachable from nowhere. */
+  /** Returns the nodes with enough capacity for a claim. A CSIStorageCapacity without a topology covers no node. */
   static VolumeTopology capacity(PersistentVolumeClaim claim, List<CSIStorageCapacity> capacities) {
     var storageClass = VolumeClaims.storageClass(claim);
     var requested = VolumeClaims.requested(claim);

@@ -3,7 +3,7 @@ package dev.keelson.orchestrator.scheduler.explain;
 import dev.keelson.orchestrator.value.Quantity;
 import java.math.BigDecimal;
 
-/** Writes amounts of resources as they are written in a pod's requests. */
+/** Formats amounts of resources as in a pod's requests. */
 public final class Amount {
   private static final long MEBIBYTE = 1 << 20;
   private static final long CPU = 1000;
@@ -14,13 +14,13 @@ public final class Amount {
     return resource.equals("cpu") ? "CPU" : resource;
   }
 
-  /** As in "64 CPUs", "1500m CPU" or "2Gi memory". */
+  /** Formats an amount with its resource: "64 CPUs", "1500m CPU" or "2Gi memory". */
   public static String withLabel(String resource, long amount) {
     boolean plural = resource.equals("cpu") && amount % CPU == 0 && amount != CPU;
     return text(resource, amount) + " " + label(resource) + (plural ? "s" : "");
   }
 
-  /** Exact. {@code cpu} is in thousandths. */
+  /** Formats an amount without rounding. {@code cpu} is in thousandths. */
   static String text(String resource, long amount) {
     if (resource.equals("cpu")) {
       return amount % CPU == 0 ? Long.toString(amount / CPU) : amount + "m";

@@ -26,7 +26,7 @@ final class Claims {
         && binding.prepare(pod, snapshot) instanceof Preparation.Refuse;
   }
 
-  /** Never empty: a claim may have been bound since the filter objected. */
+  /** Describes the blocking claims. Returns a general remedy if they have been bound since the filter ran. */
   static List<Obstacle> describe(Objection objection, PodInfo pod, ClusterObjects cluster) {
     var obstacles = pod.demand().claims().stream().flatMap(claim -> remedy(claim, pod, cluster).map(remedy ->
         new Obstacle(problem(cluster.claim(pod.id().namespace(), claim.name())), objection.reason(), remedy)))
@@ -41,7 +41,7 @@ final class Claims {
         ? "the StorageClass " + missing.get() + " does not exist" : PROBLEM;
   }
 
-  /** What to check for each claim whose provisioner has been given a node. */
+  /** Returns a remedy for each claim that is being provisioned for a selected node. */
   static List<Remedy> provisioning(PodInfo pod, ClusterObjects cluster) {
     return VolumeChoice.waiting(pod, cluster).entrySet().stream()
         .filter(claim -> !claim.getValue().selectedNode().isEmpty()).limit(Limits.REASONS_MAX)

@@ -25,7 +25,7 @@ public final class Explainer {
 
   private Explainer() {}
 
-  /** For a user who may list nodes and the pods of all namespaces. */
+  /** Explains in detail, for a user who may list nodes and the pods of all namespaces. */
   public static Explanation inFull(PodInfo pod, Snapshot snapshot, Profile profile) {
     if (snapshot.size() == 0) {
       return noNodes();
@@ -38,7 +38,7 @@ public final class Explainer {
     return blocked(pod, snapshot, counts, verdicts.options(), verdicts.matrix());
   }
 
-  /** For other users. As in the FailedScheduling event, a node counts only for the first filter that rejects it. */
+  /** Explains for other users. As in FailedScheduling events, a node counts only for the first rejecting filter. */
   public static Explanation restricted(PodInfo pod, Snapshot snapshot, Profile profile) {
     if (snapshot.size() == 0) {
       return noNodes();

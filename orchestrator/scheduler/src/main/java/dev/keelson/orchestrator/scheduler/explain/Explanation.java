@@ -19,7 +19,7 @@ public record Explanation(State state, String headline, List<String> details, Li
   /** {@code message} is the scheduler's own text, as in the FailedScheduling event. */
   public record Reason(String problem, String message, int nodes) {}
 
-  /** All of the remedies together make the pod fit on {@code node}, which is empty if they concern no one node. */
+  /** Remedies that together make the pod fit on {@code node}, which is empty if they concern no particular node. */
   public record Option(String node, List<Remedy> remedies) {}
 
   /** {@code omitted} counts the nodes that are in none of the groups. */
@@ -30,7 +30,7 @@ public record Explanation(State state, String headline, List<String> details, Li
   /**
    * Nodes with the same verdict. Without failures, they can run the pod.
    *
-   * @param names the first few; the details of the failures are those of the first, which is closest to fitting
+   * @param names the first few nodes; the failures have the details of the first, which is closest to fitting
    */
   public record Group(int nodes, List<String> names, List<Failure> failures) {}
 

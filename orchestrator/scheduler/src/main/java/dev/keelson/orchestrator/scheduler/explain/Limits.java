@@ -6,14 +6,14 @@ final class Limits {
   static final int UNGROUPED_MAX = 10;
   static final int GROUPS_MAX = 30;
   static final int NAMES_MAX = 5;
-  /** For the cluster, and for each node. */
+  /** The most reasons listed for the cluster, and for each node. */
   static final int REASONS_MAX = 12;
   static final int OPTIONS_MAX = 3;
   private static final int TEXT_MAX = 500;
 
   private Limits() {}
 
-  /** For texts that quote a pod's selectors, which may be of any length. */
+  /** Truncates a text that quotes a pod's selectors, which may be of any length. */
   static String clip(String text) {
     return text.length() <= TEXT_MAX ? text : text.substring(0, TEXT_MAX) + "…";
   }

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 
 /** Adds one node's numbers and names to the objections against it. */
 record NodeObstacles(PodInfo pod, NodeInfo node) {
-  /** {@code detail} is what the filter itself has counted. */
+  /** Describes an objection for this node. {@code detail} is the filter's own description, if it has one. */
   List<Obstacle> describe(Objection objection, Optional<String> detail) {
     var general = Reasons.describe(objection, pod);
     List<Obstacle> specific = switch (objection.filter()) {
@@ -75,7 +75,7 @@ record NodeObstacles(PodInfo pod, NodeInfo node) {
     return new Obstacle(Reasons.CORDONED, detail, Remedy.of("Uncordon " + node.name() + ".", target()));
   }
 
-  /** The filter stops at the first taint, but the pod has to tolerate all of them. */
+  /** Lists all untolerated taints, whereas the filter reports only the first. */
   private List<Obstacle> taints() {
     return node.facts().taints().stream()
         .filter(taint -> !taint.isPreference() && !taint.isToleratedBy(pod.constraints().tolerations()))
@@ -91,7 +91,7 @@ record NodeObstacles(PodInfo pod, NodeInfo node) {
         }).toList();
   }
 
-  /** Empty if no label would help: the pod names other nodes, or the profile's affinity rejects this one. */
+  /** Describes missing labels. Empty if the pod names other nodes, or the profile's affinity rejects this one. */
   private List<Obstacle> labels(String problem) {
     var wanted = pod.constraints().nodes();
     var unmet = new ArrayList<>(unmet(wanted.selector()));

@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
-/** Runs every filter on every node, without stopping at the first objection. */
+/** Runs every filter on every node, without stopping at the first objection. One request's thread uses an instance. */
 final class Verdicts {
   private final PodInfo pod;
   private final Snapshot snapshot;
@@ -68,7 +68,7 @@ final class Verdicts {
         failures.toList());
   }
 
-  /** For each of the first few different verdicts, what would make its closest node fit. */
+  /** Returns the remedies for the closest node of each of the first few distinct verdicts. */
   List<Option> options() {
     var seen = new HashSet<List<Objection>>();
     return all.stream().filter(verdict -> seen.add(verdict.objections())).limit(Limits.OPTIONS_MAX)
@@ -77,7 +77,7 @@ final class Verdicts {
         .toList();
   }
 
-  /** Empty if the objections hold for any node, as with a claim that is not ready. */
+  /** Returns the node's name; empty if the objections apply to every node, such as a claim that is not ready. */
   private String nodeConcerned(Verdict verdict) {
     return verdict.objections().stream()
         .allMatch(objection -> Objects.requireNonNull(filters.get(objection.filter())).refusal().isPresent())

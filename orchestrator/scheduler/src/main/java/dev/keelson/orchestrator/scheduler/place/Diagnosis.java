@@ -17,9 +17,9 @@ import java.util.stream.Collectors;
 /**
  * Why there is no node for a pod.
  *
- * @param nodes how many there are
- * @param refusal what speaks against all of them, whatever they are; then none of them was asked
- * @param byNode what was said against each
+ * @param nodes the number of nodes in the cluster
+ * @param refusal a rejection that applies to all nodes, in which case none was checked
+ * @param byNode the rejection of each node
  */
 public record Diagnosis(int nodes, Optional<Rejection> refusal, SequencedMap<String, Rejection> byNode) {
   public Diagnosis {
@@ -34,7 +34,7 @@ public record Diagnosis(int nodes, Optional<Rejection> refusal, SequencedMap<Str
     return filters;
   }
 
-  /** As events and the condition of the pod say it. */
+  /** Returns the message for events and for the pod's condition. */
   public String text() {
     if (nodes == 0) {
       return "no nodes available to schedule pods";

@@ -17,8 +17,8 @@ import java.util.stream.Collectors;
 /**
  * The prepared filters for one pod, ready to be applied to nodes.
  *
- * @param refusal what speaks against all nodes
- * @param only the nodes that come into question; empty for all
+ * @param refusal a rejection that applies to all nodes
+ * @param only the candidate nodes; empty if all nodes are candidates
  */
 public record Feasibility(
     List<Question> questions, Optional<Rejection> refusal, Optional<Set<String>> only, Rejection outside) {
@@ -57,7 +57,7 @@ public record Feasibility(
     return new Rejection(narrowing, FilterFailure.unresolvable("node(s) didn't satisfy plugin(s) [" + names + "]"));
   }
 
-  /** The first objection, if there is any. */
+  /** Returns the first filter's rejection of the node, if any. */
   public Optional<Rejection> rejection(NodeInfo node) {
     if (refusal.isPresent()) {
       return refusal;
@@ -74,17 +74,14 @@ public record Feasibility(
     return Optional.empty();
   }
 
-  /** The same in a cluster where one node has other pods. */
+  /** Returns the filters adjusted for a change in one node's pods. */
   public Feasibility after(NodeInfo before, NodeInfo after) {
     return new Feasibility(questions.stream()
         .map(question -> new Question(question.filter(), question.check().after(before, after))).toList(),
         refusal, only, outside);
   }
 
-  /**
-   * The first objection to a node that others are about to come to as well: with those that go first, as if they were
-   * there already, and also without them, because they may never come.
-   */
+  /** Checks a node both with and without its nominated pods, because they may never arrive. */
   public Optional<Rejection> rejection(NodeInfo node, PodInfo pod, List<PodInfo> nominated) {
     var full = withNominated(node, pod, nominated);
     if (full.pods().size() > node.pods().size()) {
@@ -96,7 +93,7 @@ public record Feasibility(
     return rejection(node);
   }
 
-  /** The node with those of its nominated pods that go before this pod. */
+  /** Returns the node with its nominated pods of equal or higher priority added. */
   public static NodeInfo withNominated(NodeInfo node, PodInfo pod, List<PodInfo> nominated) {
     var full = node;
     for (var other : nominated) {

@@ -5,10 +5,10 @@ import dev.keelson.orchestrator.scheduler.snapshot.NodeInfo;
 /** The node for a pod, or why there is none. */
 public sealed interface Placement {
   /**
-   * On a node.
+   * The chosen node.
    *
-   * @param score weighted sum; 0 if there was no choice
-   * @param looked at how many nodes; the next search starts behind them
+   * @param score the weighted sum of its scores; 0 if there was no choice
+   * @param looked the number of nodes examined; the next search starts after them
    */
   record On(NodeInfo node, long score, int looked) implements Placement {}
 

@@ -5,7 +5,7 @@ import java.util.random.RandomGenerator;
 /**
  * The random part of a placement.
  *
- * @param start which node is looked at first, so that in large clusters all of them have their turn
- * @param random decides between nodes that are equally good
+ * @param start the index of the first node to examine, which rotates so that all nodes of a large cluster are used
+ * @param random breaks ties between nodes
  */
 public record RandomChoice(int start, RandomGenerator random) {}

@@ -7,7 +7,7 @@ import java.util.List;
 /**
  * Why a node was rejected, and by which filters.
  *
- * @param by usually one filter; several when each of them named the nodes that come into question
+ * @param by usually one filter; several if each of them restricted the candidate nodes
  */
 public record Rejection(List<Filter> by, FilterFailure objection) {
   public Rejection {

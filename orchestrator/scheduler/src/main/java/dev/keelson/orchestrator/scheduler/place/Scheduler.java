@@ -23,7 +23,7 @@ public final class Scheduler {
     }
     var nominated = nominated(pod, snapshot, feasibility);
     if (nominated.isPresent()) {
-      // Pods were evicted for it there.
+      // Preemption made room for the pod on this node.
       return new Placement.On(nominated.get(), 0, 0);
     }
     var rejections = new LinkedHashMap<String, Rejection>();

@@ -2,7 +2,7 @@ package dev.keelson.orchestrator.scheduler.place;
 
 /** How many feasible nodes are enough to choose from. */
 final class SearchWidth {
-  /** So many are always looked for, if there are so many (kube-scheduler's minFeasibleNodesToFind). */
+  /** The minimum number of feasible nodes to search for (kube-scheduler's minFeasibleNodesToFind). */
   private static final int NODES_MIN = 100;
 
   /** Adaptive: 50 %, and one less for each 125 nodes, but not less than 5 (kube-scheduler). */

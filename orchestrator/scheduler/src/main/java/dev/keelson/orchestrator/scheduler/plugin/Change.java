@@ -12,25 +12,25 @@ public sealed interface Change {
 
   record NodeRemoved(String name) implements Change {}
 
-  /** A pod has come to be on a node. */
+  /** A pod was bound to a node. */
   record PodPlaced(PodInfo pod) implements Change {}
 
-  /** A pod on a node has other labels or needs less than before. */
+  /** The labels or resource needs of a pod on a node have changed. */
   record PodChanged(PodInfo before, PodInfo after) implements Change {}
 
-  /** A pod has left its node: deleted, ended, or never arrived. */
+  /** A pod was deleted or has terminated, or its binding or nomination was cancelled. */
   record PodGone(PodInfo pod) implements Change {}
 
   /** A claim, volume, class, driver or capacity has changed, or a volume was detached. */
   record VolumesChanged() implements Change {}
 
   /**
-   * A ResourceClaim, ResourceSlice or DeviceClass is new, different or gone.
+   * A ResourceClaim, ResourceSlice or DeviceClass was created, changed or deleted.
    *
    * @param onlyClaim namespace/name of the claim, if the change matters only to the pods that use it
    */
   record DevicesChanged(Optional<String> onlyClaim) implements Change {}
 
-  /** The waiting pod itself is not what it was. */
+  /** The waiting pod itself has changed. */
   record PodItselfChanged() implements Change {}
 }

@@ -13,7 +13,7 @@ public interface Check {
     return Optional.empty();
   }
 
-  /** The same question in a cluster where one node has other pods. */
+  /** Returns this check adjusted for a change in one node's pods. */
   default Check after(NodeInfo before, NodeInfo after) {
     return this;
   }

@@ -5,11 +5,11 @@ import dev.keelson.orchestrator.scheduler.snapshot.Snapshot;
 
 /** Decides which nodes cannot run a pod, and why. */
 public interface Filter {
-  /** As in Kubernetes' configuration. */
+  /** Returns the plugin's name in a KubeSchedulerConfiguration. */
   String name();
 
   Preparation prepare(PodInfo pod, Snapshot snapshot);
 
-  /** Whether a pod that this filter kept waiting might be let through after a change (a queueing hint). */
+  /** Whether a change may make a pod that this filter rejected schedulable (a queueing hint). */
   boolean mayHelp(PodInfo pod, Change change);
 }

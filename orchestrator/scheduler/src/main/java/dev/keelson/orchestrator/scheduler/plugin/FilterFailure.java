@@ -5,8 +5,8 @@ import java.util.List;
 /**
  * Why a node cannot run a pod. The reasons are shown to users.
  *
- * @param unresolvable no pod that goes from the node would change that
- * @param temporary it ends when the node has cleaned up after pods that are gone
+ * @param unresolvable whether preemption cannot help
+ * @param temporary whether the failure ends once the node has cleaned up after deleted pods
  */
 public record FilterFailure(List<String> reasons, boolean unresolvable, boolean temporary) {
   public FilterFailure {

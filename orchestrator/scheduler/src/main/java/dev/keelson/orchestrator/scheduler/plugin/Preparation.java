@@ -4,19 +4,19 @@ import java.util.Set;
 
 /** The result of a filter for a pod before it checks any node. */
 public sealed interface Preparation {
-  /** It does not object to any node, whatever becomes of the nodes. */
+  /** The filter accepts every node for this pod. */
   record Content() implements Preparation {}
 
-  /** It depends on the node. */
+  /** Each node must be checked. */
   record Ask(Check check) implements Preparation {}
 
-  /** Only these nodes come into question, by name; they are asked too. */
+  /** Only the nodes with these names are candidates, and each must be checked. */
   record AskOnly(Set<String> nodes, Check check) implements Preparation {
     public AskOnly {
       nodes = Set.copyOf(nodes);
     }
   }
 
-  /** No node can take the pod, for a reason that is not the nodes'. */
+  /** No node can run the pod, for a reason that does not depend on the nodes. */
   record Refuse(String reason) implements Preparation {}
 }

@@ -5,8 +5,8 @@ import java.util.List;
 /**
  * The plugins for the pods of one {@code schedulerName}.
  *
- * @param filters in the order in which they are asked; the first objection counts
- * @param nodesPercent of how many nodes that can take a pod the best is chosen; 0: the more nodes, the fewer percent
+ * @param filters the filters in order; the first rejection counts
+ * @param nodesPercent percentageOfNodesToScore; 0 adapts it to the size of the cluster
  */
 public record Profile(String schedulerName, List<Filter> filters, List<WeightedScore> scores, int nodesPercent,
     boolean preempts) {
@@ -15,6 +15,5 @@ public record Profile(String schedulerName, List<Filter> filters, List<WeightedS
     scores = List.copyOf(scores);
   }
 
-  /** A score and how much it counts beside the others. */
   public record WeightedScore(Score score, int weight) {}
 }

@@ -7,12 +7,12 @@ import java.util.List;
 
 /** Scores feasible nodes for a pod. */
 public interface Score {
-  /** The best a node can have. */
+  /** The highest score. */
   long BEST = 100;
 
-  /** As in Kubernetes' configuration. */
+  /** Returns the plugin's name in a KubeSchedulerConfiguration. */
   String name();
 
-  /** 0 to {@value #BEST} for each of the nodes, in their order; an empty array when it has no opinion. */
+  /** Returns a score from 0 to {@value #BEST} for each node, in order; an empty array to skip this plugin. */
   long[] of(PodInfo pod, List<NodeInfo> feasible, Snapshot snapshot);
 }

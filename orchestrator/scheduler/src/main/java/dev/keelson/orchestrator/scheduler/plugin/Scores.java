@@ -21,7 +21,7 @@ public final class Scores {
     return scores;
   }
 
-  /** So that the greatest becomes the best, in place. */
+  /** Scales the scores in place, so that the highest becomes {@link Score#BEST}. */
   public static long[] normalize(long[] scores) {
     var max = Arrays.stream(scores).max().orElse(0);
     if (max > 0) {
@@ -32,7 +32,7 @@ public final class Scores {
     return scores;
   }
 
-  /** So that 0 becomes the best and the greatest 0, in place. */
+  /** Scales and inverts the scores in place: 0 becomes {@link Score#BEST}, and the highest becomes 0. */
   public static long[] stretchReversed(long[] scores) {
     normalize(scores);
     for (var i = 0; i < scores.length; i++) {

@@ -13,8 +13,8 @@ import java.util.List;
 /**
  * A node on which a pod would fit if some other pods were evicted.
  *
- * @param victims at least one
- * @param violations how many of them a disruption budget would keep
+ * @param victims the pods to evict; at least one
+ * @param violations how many of these evictions would violate a disruption budget
  */
 record Candidate(NodeInfo node, List<PodInfo> victims, int violations) {
   /** The more important first: priority, then age. */
@@ -32,7 +32,7 @@ record Candidate(NodeInfo node, List<PodInfo> victims, int violations) {
     return victims.stream().mapToInt(PodInfo::priority).max().orElse(Integer.MIN_VALUE);
   }
 
-  /** Each shifted above zero, so that more victims never make the sum smaller. */
+  /** Sums the priorities, each shifted above zero so that more victims never make the sum smaller. */
   private long prioritySum() {
     return victims.stream().mapToLong(victim -> victim.priority() + (1L << 31)).sum();
   }

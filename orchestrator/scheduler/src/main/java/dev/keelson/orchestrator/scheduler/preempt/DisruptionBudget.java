@@ -7,7 +7,7 @@ import java.util.Set;
 /**
  * A disruption budget: how many of the selected pods may be evicted.
  *
- * @param goingAlready names of pods that have been counted
+ * @param goingAlready the names of the pods in {@code status.disruptedPods}, which are already deducted
  */
 public record DisruptionBudget(String namespace, LabelSelector selector, int allowed, Set<String> goingAlready) {
   public DisruptionBudget {

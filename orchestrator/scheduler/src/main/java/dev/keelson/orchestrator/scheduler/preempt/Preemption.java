@@ -14,7 +14,7 @@ import java.util.List;
 
 /** Chooses the pods to evict for a pod that fits on no node. */
 public final class Preemption {
-  /** Of the nodes that come into question, so many percent and at least so many are tried (kube-scheduler). */
+  /** The search stops after this percentage of the nodes, but at least TRIED_MIN candidates (kube-scheduler). */
   private static final int TRIED_PERCENT = 10;
   private static final int TRIED_MIN = 100;
 
@@ -22,7 +22,7 @@ public final class Preemption {
 
   private Preemption() {}
 
-  /** Same arguments, same plan. */
+  /** Plans a preemption, without side effects. */
   public static PreemptionPlan plan(PodInfo pod, Snapshot snapshot, Profile profile, Diagnosis diagnosis,
       List<DisruptionBudget> budgets, RandomChoice randomChoice) {
     if (!pod.placement().preempts()) {
@@ -52,8 +52,8 @@ public final class Preemption {
   }
 
   /**
-   * The evicted pods are still terminating, or their volumes are being detached. Pods that are deleted for other
-   * reasons may take forever.
+   * Whether earlier victims are still terminating, or their volumes are being detached. Pods that are deleted for other
+   * reasons do not count, because they may never terminate.
    */
   private static boolean isRoomBeingMade(PodInfo pod, Snapshot snapshot, Diagnosis diagnosis) {
     var rejection = diagnosis.byNode().get(pod.placement().nominatedNode());

@@ -20,7 +20,7 @@ public sealed interface PreemptionPlan {
   /**
    * No pod is evicted.
    *
-   * @param text why, as in the message of the pod's condition
+   * @param text the reason, for the message of the pod's condition
    * @param waits whether pods are already being evicted on the nominated node
    */
   record Nobody(String text, boolean waits) implements PreemptionPlan {}

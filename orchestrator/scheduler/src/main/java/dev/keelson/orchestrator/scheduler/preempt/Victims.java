@@ -25,7 +25,7 @@ final class Victims {
     this.budgets = budgets;
   }
 
-  /** Whether there is a way on this node. */
+  /** Whether preemption can make room on a node. */
   sealed interface Finding {
     record Way(Candidate candidate) implements Finding {}
 
@@ -33,8 +33,8 @@ final class Victims {
   }
 
   /**
-   * Takes away all pods of lower priority, and if the pod fits then, gives back as many of them as it can, those first
-   * that a budget protects, and the more important first.
+   * Removes all pods of lower priority. If the pod then fits, adds back as many as possible: first those that a budget
+   * protects, and the more important first.
    */
   Finding on(NodeInfo node) {
     var lesser = node.pods().stream().filter(other -> other.priority() < pod.priority())
@@ -58,7 +58,7 @@ final class Victims {
     return new Finding.Way(new Candidate(node, List.copyOf(victims), violations));
   }
 
-  /** Answers the node with those that can stay; the others become victims. */
+  /** Adds pods back as long as the preemptor still fits, and returns the node. The others become victims. */
   private NodeInfo giveBack(NodeInfo node, NodeInfo without, List<PodInfo> removed, List<PodInfo> victims) {
     var kept = without;
     for (var other : removed) {
@@ -73,7 +73,7 @@ final class Victims {
     return kept;
   }
 
-  /** Those that exceed a budget if all go, in this order. */
+  /** Returns the pods whose eviction would exceed a budget if all were evicted in this order. */
   private List<PodInfo> violating(List<PodInfo> pods) {
     var left = budgets.stream().mapToInt(DisruptionBudget::allowed).toArray();
     var violating = new ArrayList<PodInfo>();

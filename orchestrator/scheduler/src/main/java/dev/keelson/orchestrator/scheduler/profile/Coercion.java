@@ -13,7 +13,7 @@ import java.util.List;
 final class Coercion {
   private Coercion() {}
 
-  /** A converted copy. */
+  /** Returns a converted copy. */
   static JsonNode of(View part) {
     var copy = part.copy().json();
     convert(copy);
@@ -32,7 +32,7 @@ final class Coercion {
   private static JsonNode converted(String field, JsonNode value) {
     var nodes = JsonNodeFactory.instance;
     return switch (field) {
-      // Only a value that is no number depends on the fallback.
+      // The two fallbacks give different results only if the value is not a number.
       case "percentageOfNodesToScore", "weight", "maxSkew", "minDomains", "hardPodAffinityWeight" ->
           value.asInt(0) == value.asInt(1) ? nodes.numberNode(value.asInt()) : nodes.nullNode();
       case "podInitialBackoffSeconds", "podMaxBackoffSeconds" ->

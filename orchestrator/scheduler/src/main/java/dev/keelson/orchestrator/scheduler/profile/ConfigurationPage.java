@@ -9,14 +9,14 @@ import dev.keelson.orchestrator.types.kubescheduler.v1.PluginConfig;
 import java.util.LinkedHashSet;
 import java.util.Map;
 
-/** What {@code /configz} shows: the settings that apply, with the names of kube-scheduler's own fields. */
+/** Builds the {@code /configz} page: the settings that apply, with the names of kube-scheduler's own fields. */
 public final class ConfigurationPage {
   private ConfigurationPage() {}
 
   /**
    * Describes a configuration.
    *
-   * @param file that it was read from
+   * @param file the file's content, as written
    * @param election the settings of the leader election
    */
   public static ObjectNode of(

@@ -6,12 +6,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Finds the settings of a configuration that have no effect. */
+/** Finds the settings of a configuration that have no effect. Each call uses its own instance. */
 final class IgnoredSettings {
   private static final Set<String> FIELDS = Set.of("apiVersion", "kind", "leaderElection", "clientConnection",
       "percentageOfNodesToScore", "podInitialBackoffSeconds", "podMaxBackoffSeconds", "profiles");
 
-  /** Those that {@link PluginArguments} reads, by plugin. */
+  /** The arguments that {@link PluginArguments} reads, by plugin. */
   private static final Map<String, Set<String>> ARGUMENTS = Map.of(
       "NodeResourcesFit", Set.of("ignoredResources", "ignoredResourceGroups", "scoringStrategy"),
       "NodeResourcesBalancedAllocation", Set.of("resources"),
@@ -27,7 +27,7 @@ final class IgnoredSettings {
 
   private IgnoredSettings() {}
 
-  /** A warning for each. */
+  /** Returns a warning for each ignored setting. */
   static List<String> of(JsonNode file) {
     var found = new IgnoredSettings();
     found.fields("", file, FIELDS);
@@ -67,7 +67,7 @@ final class IgnoredSettings {
         .forEach(name -> warnings.add("the field \"" + path + name + "\" is ignored: it is unknown or not supported"));
   }
 
-  /** An empty value asks for nothing. */
+  /** Returns the names of the unused fields that have a non-empty value. */
   private static List<String> others(JsonNode object, Set<String> used) {
     return object.propertyStream()
         .filter(field -> !field.getValue().isEmpty() || !field.getValue().asText("").isEmpty())

@@ -22,14 +22,14 @@ import java.util.function.Function;
 /**
  * A plugin that profiles can name.
  *
- * @param weight the default of its score
+ * @param weight the default weight of its score
  */
 record Plugin(
     String name, Optional<Function<PluginArguments, Filter>> filter, int weight,
     Optional<Function<PluginArguments, Score>> score) {
   static final Plugin DEFAULT_PREEMPTION = known("DefaultPreemption");
 
-  /** All of them, in the order in which they run (kube-scheduler's default multiPoint). */
+  /** All plugins, in the order in which they run (kube-scheduler's default multiPoint). */
   static final List<Plugin> ALL = List.of(
       known("SchedulingGates"),
       known("PrioritySort"),
@@ -54,7 +54,7 @@ record Plugin(
 
   static final Comparator<Plugin> ORDER = Comparator.comparingInt(ALL::indexOf);
 
-  /** Files that mention it can be used. What it does is done elsewhere, or it never objects to anything. */
+  /** Declares a plugin that a configuration may name, but that is neither a filter nor a score. */
   private static Plugin known(String name) {
     return new Plugin(name, Optional.empty(), 0, Optional.empty());
   }

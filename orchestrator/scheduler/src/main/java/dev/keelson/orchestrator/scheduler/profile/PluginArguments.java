@@ -99,7 +99,7 @@ final class PluginArguments {
   }
 
   VolumeBinding volumeBinding() {
-    // Not through its view, because the error quotes a value of any type.
+    // Read from the JSON, because the error message quotes a value of any type.
     var seconds = args("VolumeBinding").path("bindTimeoutSeconds");
     if (seconds.isMissingNode() || seconds.isNull()) {
       return new VolumeBinding(VolumeBinding.USUAL_TIMEOUT);

@@ -25,7 +25,7 @@ final class ProfileReader {
     this.arguments = PluginArguments.of(profile.pluginConfig());
   }
 
-  /** For pods of {@code schedulerName}; {@code nodesPercent} unless the profile has its own. */
+  /** Reads a profile. {@code nodesPercent} applies unless the profile sets its own percentage. */
   static Profile read(KubeSchedulerProfile profile, String schedulerName, int nodesPercent) {
     return new ProfileReader(profile).read(schedulerName, nodesPercent);
   }
@@ -42,7 +42,7 @@ final class ProfileReader {
         profile.percentageOfNodesToScore().orElse(nodesPercent), preempts);
   }
 
-  /** The weights of the plugins that a profile has on at an extension point. */
+  /** Returns the plugins that a profile enables at an extension point, with their weights. */
   static Map<Plugin, Integer> plugins(KubeSchedulerProfile profile, String point) {
     return new ProfileReader(profile).at(point);
   }

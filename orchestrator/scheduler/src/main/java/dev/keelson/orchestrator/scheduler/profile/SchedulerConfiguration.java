@@ -12,8 +12,8 @@ import java.util.SequencedMap;
 /**
  * A {@code KubeSchedulerConfiguration} of kubescheduler.config.k8s.io/v1.
  *
- * @param profiles by the {@code schedulerName} of the pods they are for
- * @param kubeconfig the file that says where the API is, if it says so
+ * @param profiles the profiles by {@code schedulerName}
+ * @param kubeconfig the path in {@code clientConnection.kubeconfig}, if set
  */
 public record SchedulerConfiguration(SequencedMap<String, Profile> profiles, Duration backoffMin, Duration backoffMax,
     boolean leaderElect, Optional<String> kubeconfig) {
@@ -24,21 +24,21 @@ public record SchedulerConfiguration(SequencedMap<String, Profile> profiles, Dur
   private static final int BACKOFF_MIN_SECONDS = 1;
   private static final int BACKOFF_MAX_SECONDS = 10;
 
-  /** Instead of a file. */
+  /** The empty configuration that is used when no file is given. */
   public static final KubeSchedulerConfiguration USUAL =
       KubeSchedulerConfiguration.empty().setApiVersion(GROUP + "v1").setKind(KIND);
 
-  /** What holds without a file. */
+  /** Returns the default configuration. */
   public static SchedulerConfiguration usual() {
     return read(USUAL);
   }
 
-  /** What a file asks for in vain. Earlier releases accepted these fields, so they are no errors. */
+  /** Returns warnings about ignored settings. Earlier releases accepted them, so they are not errors. */
   public static List<String> warnings(KubeSchedulerConfiguration file) {
     return IgnoredSettings.of(file.json());
   }
 
-  /** Throws {@link BadConfiguration}. */
+  /** Reads a configuration, and throws {@link BadConfiguration} if it is invalid. */
   public static SchedulerConfiguration read(KubeSchedulerConfiguration written) {
     var file = KubeSchedulerConfiguration.of(Coercion.of(written));
     if (!file.kind().equals(KIND) || !file.apiVersion().startsWith(GROUP)) {

@@ -9,12 +9,12 @@ import java.util.Set;
 /**
  * A pod in the queue.
  *
- * @param ordinal tells apart those that came at the same time
- * @param added when it first came; of two with the same priority, the earlier one goes first
- * @param attempts how often it was tried
- * @param tried when it was tried last
- * @param notBefore until then it is not tried again
- * @param refusedBy who kept it from a node when it was tried last
+ * @param ordinal breaks ties between pods added at the same time
+ * @param added when the pod was first added; at equal priority, the earlier pod goes first
+ * @param attempts the number of scheduling attempts
+ * @param tried the time of the last attempt
+ * @param notBefore the end of the backoff
+ * @param refusedBy the filters that rejected the pod in the last attempt
  */
 public record QueuedPod(PodInfo pod, long ordinal, Instant added, int attempts, Instant tried, Instant notBefore,
     Set<Filter> refusedBy) {

@@ -22,13 +22,14 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * The pods without a node, in three groups: those that can be scheduled now, by priority and age; those that wait after
- * a failed attempt; and those that fit on no node until something relevant changes.
+ * The pods without a node, in three groups: active (by priority and age), backing off after a failed attempt, and
+ * parked (unschedulable until something relevant changes).
  *
- * <p>A pod that {@link #poll} has returned is in none of them until it is added again or removed. Owned by one thread.
+ * <p>A pod that {@link #poll} has returned is in none of them until it is added again or removed. Only the worker
+ * "scheduler" uses the queue.
  */
 public final class SchedulingQueue {
-  /** Should a hint have been wrong, a pod is tried again all the same (kube-scheduler's default). */
+  /** A parked pod is retried after this time, in case a queueing hint was wrong (kube-scheduler's default). */
   static final Duration PARKED_MAX = Duration.ofMinutes(5);
 
   private static final Comparator<QueuedPod> ORDER = comparingInt((QueuedPod queued) -> queued.pod().priority())
@@ -39,12 +40,12 @@ public final class SchedulingQueue {
   private final NavigableSet<QueuedPod> backingOff =
       new TreeSet<>(comparing(QueuedPod::notBefore).thenComparing(comparingLong(QueuedPod::ordinal)));
 
-  /** In the order in which they were parked. */
+  /** The unschedulable pods by UID, in the order in which they were parked. */
   private final Map<String, QueuedPod> parked = new LinkedHashMap<>();
 
   private final Map<String, QueuedPod> handedOut = new HashMap<>();
 
-  /** Those in one of the first three, by uid. */
+  /** All active, backing-off and parked pods, by UID. */
   private final Map<String, QueuedPod> waiting = new HashMap<>();
   private long ordinals;
 
@@ -52,7 +53,7 @@ public final class SchedulingQueue {
     this.backoff = backoff;
   }
 
-  /** A pod was created or changed; a pod that is being scheduled stays so. */
+  /** Adds or updates a pod. A pod that is being scheduled is not queued a second time. */
   public void put(PodInfo pod, Instant now) {
     var out = handedOut.get(pod.uid());
     if (out != null) {
@@ -79,7 +80,7 @@ public final class SchedulingQueue {
     }
   }
 
-  /** Changes that the scheduler itself has written to a pod do not count. */
+  /** Whether the change affects scheduling. The scheduler's own writes to a pod do not. */
   private static boolean wantsOther(PodInfo before, PodInfo after) {
     return !before.id().equals(after.id()) || !before.demand().equals(after.demand())
         || !before.constraints().equals(after.constraints()) || before.priority() != after.priority();
@@ -93,7 +94,7 @@ public final class SchedulingQueue {
     }
   }
 
-  /** Whose turn it is. */
+  /** Takes the next pod to schedule. */
   public Optional<QueuedPod> poll(Instant now) {
     wake(now);
     var next = active.pollFirst();
@@ -106,7 +107,7 @@ public final class SchedulingQueue {
     return Optional.of(tried);
   }
 
-  /** No node could take it, for what these said; it waits until that may be different. */
+  /** Parks a pod that these filters rejected, until a change may help it. */
   public void refuse(String uid, Set<Filter> by, Instant now) {
     var out = handedOut.remove(uid);
     if (out != null) {
@@ -114,7 +115,7 @@ public final class SchedulingQueue {
     }
   }
 
-  /** It did not work out, for a reason that may be gone the next time. */
+  /** Requeues a pod with backoff after a transient error. */
   public void retry(String uid, Instant now) {
     var out = handedOut.remove(uid);
     if (out != null) {
@@ -122,7 +123,7 @@ public final class SchedulingQueue {
     }
   }
 
-  /** Something happened: those that it may help are tried again. */
+  /** Requeues the parked pods that a change may help. */
   public void changed(Change change, Instant now) {
     if (parked.isEmpty()) {
       return;
@@ -138,19 +139,19 @@ public final class SchedulingQueue {
     return waiting.containsKey(uid) || handedOut.containsKey(uid);
   }
 
-  /** Empty when it is not handed out. */
+  /** Returns the pod if it has been polled and not yet requeued or removed. */
   public Optional<QueuedPod> handedOut(String uid) {
     return Optional.ofNullable(handedOut.get(uid));
   }
 
-  /** When there may be something to poll that is not there now; empty if only a change can bring that. */
+  /** Returns when {@link #poll} may next have a pod; empty if only a change can make one ready. */
   public Optional<Instant> nextWake() {
     var ends = Stream.concat(backingOff.stream().limit(1).map(QueuedPod::notBefore),
         parked.values().stream().limit(1).map(queued -> queued.tried().plus(PARKED_MAX)));
     return active.isEmpty() ? ends.min(Comparator.naturalOrder()) : Optional.of(Instant.MIN);
   }
 
-  /** Pods by where they are, for metrics: active, backing off, parked. */
+  /** Returns the numbers of active, backing-off and parked pods, for metrics. */
   public List<Integer> sizes() {
     return List.of(active.size(), backingOff.size(), parked.size());
   }

@@ -9,7 +9,7 @@ import java.util.Set;
 
 /** Provides other objects that the scheduler needs, besides pods and nodes, in their current state. */
 public interface ClusterObjects {
-  /** Nothing else is there. */
+  /** A cluster with only pods and nodes. */
   ClusterObjects NOTHING = new PodsOnly();
 
   /** Selects the pods of the same service or owner; empty if there is none. */
@@ -22,28 +22,28 @@ public interface ClusterObjects {
   /** Whether only one pod may use the claim at a time (ReadWriteOncePod). */
   boolean isExclusive(String namespace, String claim);
 
-  /** What a claim takes of a node's limit, in any phase: its CSI volume, or a stand-in for the one that it will get. */
+  /** Returns what a claim counts as towards a node's attach limit: its CSI volume, or a placeholder while unbound. */
   Optional<VolumeFacts.Attachment> attachment(String namespace, String claim);
 
-  /** How many volumes a node takes, by driver; a driver that is missing has no limit. */
+  /** Returns a node's attach limit for each driver that has one. */
   Map<String, Integer> attachmentsMax(String node);
 
   /** The volumes that have a VolumeAttachment for a node, whether or not a pod still uses them. */
   Set<VolumeFacts.Attachment> attachedTo(String node);
 
-  /** Where the driver of an unbound claim has room for its volume; everywhere if it does not publish its capacity. */
+  /** Returns the nodes where an unbound claim's driver has capacity; all if the driver does not publish it. */
   VolumeTopology capacityFor(String namespace, String claim);
 
-  /** The bytes that a node must have for an unbound claim: none unless it is local and its size is enforced. */
+  /** Returns the node-local bytes that an unbound claim needs; 0 unless it is local and its size is enforced. */
   long roomNeeded(String namespace, String claim);
 
-  /** The bytes that a node has for all such claims together. */
+  /** Returns a node's free bytes for such claims. */
   long room(String node);
 
-  /** Empty for a cluster without dynamic resource allocation. */
+  /** Returns the objects of dynamic resource allocation; empty for a cluster without it. */
   Optional<DeviceObjects> devices();
 
-  /** How a persistent volume claim stands. */
+  /** The state of a PersistentVolumeClaim. */
   sealed interface Claim {
     record Missing() implements Claim {}
 
@@ -66,8 +66,8 @@ public interface ClusterObjects {
      * Not bound: binding waits until its pod has a node.
      *
      * @param free existing volumes that fit, the smallest first
-     * @param made where a new one can be provisioned
-     * @param driver that would provision it
+     * @param made the nodes where a new volume can be provisioned
+     * @param driver the provisioner
      * @param bytes the requested size
      * @param selectedNode the node that was already chosen; empty for none
      */

@@ -16,29 +16,29 @@ import org.jspecify.annotations.Nullable;
  * The nodes and their pods as the scheduler assumes them: the observed state, and its own decisions that are not
  * visible yet. An assumed pod counts on its node until the binding is observed or has failed.
  *
- * <p>Owned by one thread.
+ * <p>Only the worker "scheduler" uses an instance, or the thread of one request for an explanation.
  */
 public final class ClusterState {
   private final Map<String, NodeInfo> nodes = new LinkedHashMap<>();
 
-  /** Those with a node, also with one that is not here (any more), by uid. */
+  /** The bound and assumed pods by UID, including those on unknown nodes. */
   private final Map<String, PodInfo> pods = new HashMap<>();
 
-  /** The pods of nodes that are not here, by node and uid. */
+  /** The pods on unknown nodes, by node and UID. */
   private final Map<String, Map<String, PodInfo>> orphans = new HashMap<>();
-  /** Invariant: each is in {@code pods}. */
+  /** The UIDs of the assumed pods, all of which are in {@code pods}. */
   private final Set<String> assumed = new HashSet<>();
 
   private final Nominations nominations = new Nominations();
   private final Interner<Map<String, String>> labels = new Interner<>();
   private final Interner<PodConstraints> constraints = new Interner<>();
 
-  /** In the order of snapshots; null after nodes were added, removed or moved. */
+  /** Each node's index in {@code rows}; null after nodes were added, removed or moved to another zone. */
   private @Nullable Map<String, Integer> ordinals;
   private List<NodeInfo> rows = new ArrayList<>();
   private int opinionatedPods;
 
-  /** A node, new or changed; answers what it was before. */
+  /** Adds or updates a node, and returns its previous version. */
   public Optional<NodeFacts> put(NodeFacts node) {
     var before = nodes.get(node.name());
     if (before == null) {
@@ -53,7 +53,7 @@ public final class ClusterState {
     return Optional.of(before.facts());
   }
 
-  /** The informer may receive pods before their node. */
+  /** Adds the pods that were received before their node. */
   private NodeInfo adopt(NodeInfo node) {
     var row = node;
     for (var pod : orphans.getOrDefault(node.name(), Map.of()).values()) {
@@ -73,7 +73,7 @@ public final class ClusterState {
     }
   }
 
-  /** A pod that has a node, new or changed; answers what it was before, or was assumed to be. */
+  /** Adds or updates a bound pod, and returns its previous or assumed version. */
   public Optional<PodInfo> put(PodInfo pod) {
     assumed.remove(pod.uid());
     nominations.remove(pod.uid());
@@ -98,13 +98,13 @@ public final class ClusterState {
     return take(uid);
   }
 
-  /** From now on, a pod that waited counts on a node. */
+  /** Counts a pod on a node before its binding is observed. */
   public void assume(PodInfo pod, String node) {
     put(pod.on(node));
     assumed.add(pod.uid());
   }
 
-  /** The assumption was wrong; what has been seen to be true stays. */
+  /** Removes an assumed pod. Does nothing if its binding has been observed. */
   public void forget(String uid) {
     if (assumed.remove(uid)) {
       take(uid);
@@ -132,7 +132,7 @@ public final class ClusterState {
     return nominations.node(uid);
   }
 
-  /** Costs an array of references. */
+  /** Takes a snapshot, which copies only an array of references. */
   public Snapshot snapshot(ClusterObjects clusterObjects) {
     var places = ordinals;
     if (places == null) {

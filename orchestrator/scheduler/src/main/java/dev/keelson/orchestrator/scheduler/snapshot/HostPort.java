@@ -10,7 +10,7 @@ import dev.keelson.orchestrator.types.core.v1.Protocol;
 public record HostPort(String ip, Protocol protocol, int port) {
   public static final String ANY = "0.0.0.0";
 
-  /** The same port on all addresses and on one of them cannot both be had. */
+  /** Whether both ports cannot be bound on one node. The wildcard address conflicts with every address. */
   public boolean conflictsWith(HostPort other) {
     return port == other.port && protocol == other.protocol
         && (ip.equals(other.ip) || ip.equals(ANY) || other.ip.equals(ANY));

@@ -5,10 +5,10 @@ import java.util.Map;
 
 /**
  * Returns the same instance for equal values. The pods of a workload have equal labels and constraints, so results can
- * be cached by instance.
+ * be cached by instance. Only the thread that owns the {@link ClusterState} uses it.
  */
 final class Interner<T> {
-  /** With more values, the cache is cleared, which is slower for a while but has no other effect. */
+  /** The size at which the cache is cleared, which costs time but has no other effect. */
   private static final int VALUES_MAX = 20_000;
 
   private final Map<T, T> values = new HashMap<>();

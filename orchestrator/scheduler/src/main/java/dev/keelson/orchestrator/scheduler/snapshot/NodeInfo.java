@@ -10,10 +10,10 @@ import java.util.function.Predicate;
 /**
  * A node with its pods and the sums of their requests. Immutable; adding or removing a pod creates a new one.
  *
- * @param requested the sum of what the pods are promised
- * @param reckoned the sum of what they count with when nodes are weighed
- * @param opinionated those of the pods that want something of other pods
- * @param tallies what was counted among these pods already
+ * @param requested the sum of the pods' requests
+ * @param reckoned the same sum for scoring, with defaults for missing requests
+ * @param opinionated the pods with pod affinity or anti-affinity terms
+ * @param tallies a cache of selector matches among these pods
  */
 public record NodeInfo(NodeFacts facts, List<PodInfo> pods, Resources requested, Resources reckoned,
     List<HostPort> ports, List<PodInfo> opinionated, Tallies tallies) {
@@ -36,7 +36,7 @@ public record NodeInfo(NodeFacts facts, List<PodInfo> pods, Resources requested,
         pod.constraints().pods().isNothing() ? opinionated : plus(opinionated, pod), new Tallies());
   }
 
-  /** Without a pod of this identity; the same if it has none. */
+  /** Returns the node without the pod of this UID. */
   public NodeInfo minus(PodInfo pod) {
     var index = indexOf(pod);
     if (index < 0) {
@@ -51,8 +51,8 @@ public record NodeInfo(NodeFacts facts, List<PodInfo> pods, Resources requested,
   }
 
   /**
-   * With a newer version of one of its pods. Empty if that could change a sum or a tally, which the confirmation of a
-   * binding and most changes of the status cannot.
+   * Replaces a pod with a newer version, as a fast path for confirmed bindings and most status updates. Empty if a sum
+   * or a cached count could change.
    */
   Optional<NodeInfo> renewed(PodInfo pod) {
     var index = indexOf(pod);
@@ -90,7 +90,7 @@ public record NodeInfo(NodeFacts facts, List<PodInfo> pods, Resources requested,
     return List.copyOf(longer);
   }
 
-  /** Each of them once. */
+  /** Removes one occurrence of each port. */
   private static List<HostPort> without(List<HostPort> ports, List<HostPort> gone) {
     var rest = new ArrayList<>(ports);
     gone.forEach(rest::remove);

@@ -7,7 +7,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The pods that wait on a node until others have been evicted for them. */
+/**
+ * The pods that are nominated for a node while their victims terminate. Only the thread that owns the
+ * {@link ClusterState} uses it.
+ */
 final class Nominations {
   private record Nomination(PodInfo pod, String node) {}
 

@@ -6,14 +6,14 @@ import java.util.List;
 /**
  * The resources that a pod needs on its node.
  *
- * @param requests what it is promised
- * @param reckoned the same for weighing nodes: containers that ask for no cpu or memory count with a little of it
- * @param images of its containers, with their tags
- * @param claims persistent volume claims that it mounts, by name
- * @param disks that it mounts without a claim
- * @param attachments its volumes without a claim that are translated to a CSI driver
- * @param features of the node's agent that it depends on
- * @param devices its ResourceClaims, each once
+ * @param requests the pod's effective requests
+ * @param reckoned the requests for scoring, with small defaults for containers that request no CPU or memory
+ * @param images the containers' images, with tags
+ * @param claims the PersistentVolumeClaims that the pod mounts
+ * @param disks the disks that it mounts without a claim
+ * @param attachments its inline volumes that are translated to a CSI driver
+ * @param features the features that the node's agent must have
+ * @param devices its distinct ResourceClaims
  */
 public record PodDemand(
     Resources requests, Resources reckoned, List<HostPort> ports, List<String> images, List<VolumeClaim> claims,
@@ -23,14 +23,14 @@ public record PodDemand(
    * A ResourceClaim of the pod's namespace.
    *
    * @param name empty until it has been generated
-   * @param generated from a template, for this pod
+   * @param generated whether the claim is generated from a template for this pod
    */
   public record DeviceClaim(String name, boolean generated) {}
 
   /**
    * A claim of the pod's namespace.
    *
-   * @param ephemeral made for this pod by its own volume
+   * @param ephemeral whether the claim belongs to an ephemeral volume of this pod
    */
   public record VolumeClaim(String name, boolean ephemeral) {}
 
@@ -38,7 +38,7 @@ public record PodDemand(
    * A disk of a kind that nodes cannot share.
    *
    * @param identity kind and name
-   * @param readOnly two who only read do not disturb each other
+   * @param readOnly whether the mount is read-only; two such mounts do not conflict
    */
   public record Disk(String identity, boolean readOnly) {
     boolean conflictsWith(Disk other) {
@@ -46,7 +46,7 @@ public record PodDemand(
     }
   }
 
-  /** Whether both cannot be on one node for the sake of their disks. */
+  /** Whether the disks of the two pods conflict on one node. */
   public boolean disturbs(PodDemand other) {
     return disks.stream().anyMatch(disk -> other.disks.stream().anyMatch(disk::conflictsWith));
   }

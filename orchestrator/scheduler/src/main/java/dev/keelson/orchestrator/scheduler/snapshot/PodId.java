@@ -5,10 +5,10 @@ import java.util.Optional;
 
 /** The uid, name and labels of a pod. */
 public record PodId(String namespace, String name, String uid, Map<String, String> labels, Optional<Owner> owner) {
-  /** The controller that made it. */
+  /** The pod's controller. */
   public record Owner(String apiVersion, String kind, String name, String uid) {}
 
-  /** As events have it. */
+  /** Returns {@code namespace/name}. */
   public String path() {
     return namespace + "/" + name;
   }

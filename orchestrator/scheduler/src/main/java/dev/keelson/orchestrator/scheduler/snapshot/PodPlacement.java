@@ -5,11 +5,11 @@ import java.time.Instant;
 /**
  * The scheduling state of a pod.
  *
- * @param node empty when it has none yet
- * @param nominatedNode where room was made for it, or empty
- * @param preempts whether others may have to go for it
- * @param preempted whether it goes away so that another has room
- * @param since when it was started; of two that are alike, the older one is left alone
+ * @param node the node's name; empty if the pod has none yet
+ * @param nominatedNode the node on which preemption makes room for the pod, or empty
+ * @param preempts whether the pod may preempt others
+ * @param preempted whether the pod is terminating as the victim of a preemption
+ * @param since the start time; at equal priority, preemption spares the older pod
  */
 public record PodPlacement(String node, String nominatedNode, int priority, boolean preempts, boolean deleting,
     boolean preempted, Instant since) {

@@ -9,14 +9,14 @@ import java.util.function.Function;
 /**
  * A term of a pod affinity or anti-affinity.
  *
- * @param selector empty: no pod at all
- * @param namespaces by name
- * @param namespaceSelector and these too
- * @param topologyKey near means: on nodes with the same value of this label
+ * @param selector selects the pods; if empty, the term matches none
+ * @param namespaces the namespaces to search
+ * @param namespaceSelector selects further namespaces
+ * @param topologyKey the node label whose values define the topology domains
  */
 public record PodTerm(Optional<LabelSelector> selector, Set<String> namespaces,
     Optional<LabelSelector> namespaceSelector, String topologyKey) {
-  /** Whether it means this pod; asks for the labels of its namespace only if they matter. */
+  /** Whether the term matches the pod. Looks up the labels of its namespace only if necessary. */
   public boolean matches(PodInfo pod, Function<String, Map<String, String>> labelsOfNamespace) {
     return selects(pod.id().labels()) && isIn(pod.id().namespace(), labelsOfNamespace);
   }

@@ -7,10 +7,10 @@ import java.util.Optional;
 /**
  * The cluster at one moment. Immutable.
  *
- * @param nodes zones in turn, so that the first ones of them are of different zones
- * @param ordinals where in {@code nodes} each is, by name
- * @param nominated pods that wait for room made for them, by node
- * @param opinionatedPods how many pods on the nodes want something of other pods
+ * @param nodes the nodes, alternating between zones
+ * @param ordinals each node's index in {@code nodes}, by name
+ * @param nominated the nominated pods, by node
+ * @param opinionatedPods the number of pods on the nodes that have pod affinity or anti-affinity terms
  */
 public record Snapshot(List<NodeInfo> nodes, Map<String, Integer> ordinals, Map<String, List<PodInfo>> nominated,
     int opinionatedPods, ClusterObjects cluster) {

@@ -7,15 +7,15 @@ import java.util.Optional;
 /**
  * A topology spread constraint of a pod (core's TopologySpreadConstraint).
  *
- * @param required DoNotSchedule; otherwise a preference
- * @param selector empty: no pod at all
- * @param minDomains with fewer domains, the least is taken to be 0
- * @param honoursNodeAffinity nodes that the pod's nodeSelector or nodeAffinity rule out do not count
- * @param honoursTaints nodes with taints that the pod does not tolerate do not count
+ * @param required true for DoNotSchedule, false for ScheduleAnyway
+ * @param selector selects the pods to count; if empty, none
+ * @param minDomains with fewer domains than this, the global minimum is 0
+ * @param honoursNodeAffinity whether to skip nodes that the pod's nodeSelector or nodeAffinity rules out
+ * @param honoursTaints whether to skip nodes with taints that the pod does not tolerate
  */
 public record SpreadRule(String topologyKey, int skewMax, boolean required, Optional<LabelSelector> selector,
     int minDomains, boolean honoursNodeAffinity, boolean honoursTaints) {
-  /** Whether a pod counts; those on their way out do not. */
+  /** Whether a pod counts towards the skew. Terminating pods do not. */
   public boolean counts(PodInfo other, String namespace) {
     return selector.isPresent() && !selector.get().isEverything() && !other.placement().deleting()
         && other.id().namespace().equals(namespace) && selector.get().matches(other.id().labels());

@@ -5,10 +5,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Caches how many pods of a node match the most recent selectors. For each scheduled pod all nodes are counted again,
- * but only few of them have changed. Owned by the scheduling thread.
+ * but only few of them have changed. Only the thread that owns the {@link ClusterState} uses it.
  */
 public final class Tallies {
-  /** As many workloads as usually grow at the same time. */
+  /** The cache size: about as many workloads as usually scale up at the same time. */
   private static final int KINDS_MAX = 16;
 
   private static final String[] NONE = {};
@@ -25,7 +25,7 @@ public final class Tallies {
     return (namespace.hashCode() * 8_191 + key.hashCode()) * 524_287 + value.hashCode();
   }
 
-  /** False if no pod has a label with this {@link #hash}. It visits the pods only once, whatever is asked. */
+  /** Whether a pod may have a label with this {@link #hash}. Only the first call visits the pods. */
   public boolean mayHave(int label, NodeInfo node) {
     int[] known = labels;
     if (known == null) {
@@ -42,9 +42,9 @@ public final class Tallies {
   }
 
   /**
-   * The number that is known, or is counted now.
+   * Returns a cached count, or computes and caches it.
    *
-   * @param kind says exactly what is counted; quickest when it is interned
+   * @param kind the cache key, which must identify what is counted; fastest if interned
    */
   public int of(String kind, NodeInfo node, ToIntFunction<NodeInfo> count) {
     for (int i = 0; i < Math.min(asked, KINDS_MAX); i++) {
@@ -63,7 +63,7 @@ public final class Tallies {
     return number;
   }
 
-  /** What is remembered makes no difference between nodes. */
+  /** Treats all caches as equal, so that they do not affect the equality of nodes. */
   @Override
   public boolean equals(@Nullable Object other) {
     return other instanceof Tallies;

@@ -8,7 +8,7 @@ import java.util.Set;
 /**
  * The properties of a persistent volume that matter for scheduling.
  *
- * @param zones labels of which a node must have one of the values, if it has such labels at all
+ * @param zones the allowed values of each zone label, for nodes that have zone labels
  * @param attachment empty when nothing is attached to the node for it
  */
 public record VolumeFacts(String name, VolumeTopology reach, Map<String, Set<String>> zones,
@@ -18,9 +18,9 @@ public record VolumeFacts(String name, VolumeTopology reach, Map<String, Set<Str
   }
 
   /**
-   * A node takes so many of each driver.
+   * A volume that counts towards a node's attach limit for its driver.
    *
-   * @param handle the same for all who share it on a node
+   * @param handle identifies the volume, so that pods that share it count it once
    */
   public record Attachment(String driver, String handle) {
     public static Attachment of(CsiVolume volume) {

@@ -8,7 +8,7 @@ import java.util.Optional;
 /**
  * The nodes from which a volume can be used.
  *
- * @param terms one of them must hold; empty for all nodes
+ * @param terms the terms, of which a node must match one; empty for all nodes
  */
 public record VolumeTopology(Optional<List<NodeTerm>> terms) {
   public static final VolumeTopology EVERYWHERE = new VolumeTopology(Optional.empty());

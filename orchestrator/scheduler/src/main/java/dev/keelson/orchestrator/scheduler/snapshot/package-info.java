@@ -2,8 +2,9 @@
  * The cluster as the scheduler sees it: pods and nodes as small values.
  *
  * <p>Enter at {@link dev.keelson.orchestrator.scheduler.snapshot.ClusterState}, which is updated with every change and
- * creates {@link dev.keelson.orchestrator.scheduler.snapshot.Snapshot}s. {@code ClusterState} is owned by one thread;
- * everything else is immutable. Since a changed node is replaced by a new value, a snapshot is only an array of
+ * creates {@link dev.keelson.orchestrator.scheduler.snapshot.Snapshot}s. The worker "scheduler" owns a
+ * {@code ClusterState}, and each request for an explanation builds its own. The values in it are immutable, apart from
+ * the cache in {@code Tallies}. Since a changed node is replaced by a new value, a snapshot is only an array of
  * references and costs microseconds.
  *
  * <p>Must not know: plugins, queues, clients, the clock.

@@ -18,12 +18,15 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Searches devices for claims, depth first and in the order of the inventory. Owned by one attempt for one pod. */
+/**
+ * Searches devices for claims, depth first and in the order of the inventory. Only the thread of one scheduling attempt
+ * uses an instance.
+ */
 final class Allocator {
-  /** Devices of one claim, as the API limits them. */
+  /** The API's limit on the devices of one claim. */
   static final int RESULTS_MAX = 32;
 
-  /** Devices that are tried on one node, and on all nodes: about a second. Constraints make the search exponential. */
+  /** The search limits per node and in total (about a second), because constraints make the search exponential. */
   private static final int NODE_STEPS_MAX = 100_000;
   private static final int STEPS_MAX = 2_000_000;
 
@@ -34,7 +37,7 @@ final class Allocator {
   private final List<ResourceClaim> claims;
   private final InstantSource clock;
 
-  /** Of the search on one node; zero for none. */
+  /** The timeout of the search on one node; zero for none. */
   private final Duration timeout;
 
   /** The requests of all claims. */
@@ -46,9 +49,9 @@ final class Allocator {
   private record Need(int claim, List<Request> alternatives) {}
 
   /**
-   * The devices that come into question for a request.
+   * The candidate devices for a request.
    *
-   * @param failure of a selector on the device behind these; it counts only if these are not enough
+   * @param failure a selector's error on the next device, which counts only if these candidates are not enough
    */
   private record Candidates(List<Pick> picks, Optional<Unallocatable> failure) {}
 
@@ -80,7 +83,7 @@ final class Allocator {
   }
 
   /**
-   * The devices of each claim, in the order of the claims; empty if the node has too few.
+   * Returns the devices for each claim, in the order of the claims; empty if the node has too few.
    *
    * @throws Unallocatable if that cannot be decided
    */
@@ -100,7 +103,7 @@ final class Allocator {
     return Optional.empty();
   }
 
-  /** On one node. */
+  /** The backtracking search on one node. */
   private final class Search {
     private final NodeFacts node;
     private final List<PoolDevice> devices;
@@ -109,7 +112,7 @@ final class Allocator {
     private final List<List<Pick>> chosen = claims.stream().<List<Pick>>map(_ -> new ArrayList<>()).toList();
     private final IdentityHashMap<Request, Candidates> known = new IdentityHashMap<>();
 
-    /** What was open before the search took any. */
+    /** The devices that were available when the search began. */
     private final Set<PoolDevice> open;
 
     Search(NodeFacts node) {
@@ -118,7 +121,7 @@ final class Allocator {
       this.open = devices.stream().filter(usage::isOpen).collect(Collectors.toSet());
     }
 
-    /** Spares the search all permutations when several requests compete for too few devices. */
+    /** Whether there may be enough devices. Avoids a full search when several requests compete for too few. */
     boolean hasEnough() {
       var plain = needs.stream().map(Need::alternatives).filter(all -> all.size() == 1).map(List::getFirst)
           .filter(request -> !request.isAdmin() && !request.isForAll()).toList();
@@ -149,7 +152,7 @@ final class Allocator {
       return false;
     }
 
-    /** Tries combinations, not permutations: each further device comes from behind the one before. */
+    /** Tries combinations, not permutations: each further device has a higher index than the previous one. */
     private boolean choose(int index, List<Pick> candidates, int from, long missing) {
       if (missing == 0) {
         return satisfy(index + 1);

@@ -4,7 +4,7 @@ import dev.keelson.orchestrator.scheduler.snapshot.device.DeviceId;
 import dev.keelson.orchestrator.types.meta.v1.Condition;
 import dev.keelson.orchestrator.types.resource.v1.ResourceClaim;
 
-/** What the drivers have reported on the devices of an allocation that must be prepared before a pod is bound. */
+/** The state of the binding conditions of a claim's devices, which drivers must meet before the pod is bound. */
 public enum BindingConditions {
   MET,
   PENDING,

@@ -18,10 +18,10 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Accepts only nodes where the pod's allocated claims are available and the others can be allocated. Prefers those
- * that satisfy earlier alternatives of {@code firstAvailable}.
+ * Accepts only nodes where the pod's allocated claims are available and the others can be allocated. Prefers those that
+ * satisfy earlier alternatives of {@code firstAvailable}.
  *
- * @param filterTimeout of the search for devices on one node; zero for none
+ * @param filterTimeout the timeout of the search for devices on one node; zero for none
  * @param bindingTimeout how long a pod waits for the binding conditions of its devices
  */
 public record DynamicResources(Duration filterTimeout, Duration bindingTimeout) implements Filter, Score {

@@ -24,8 +24,8 @@ import java.util.Optional;
  * The ResourceClaim for those extended resources of a pod that a node lacks and a DeviceClass provides. Its name
  * follows from the pod and the requests, so that every attempt and every scheduler arrives at the same claim.
  *
- * @param object to create
- * @param mappings of containers and resources to its requests, for the pod's status
+ * @param object the claim to create
+ * @param mappings the mappings from containers and resources to its requests, for the pod's status
  */
 public record ExtendedClaim(ResourceClaim object, ListView<ContainerExtendedResourceRequest> mappings) {
   private static final int POD_NAME_MAX = 200;
@@ -36,14 +36,14 @@ public record ExtendedClaim(ResourceClaim object, ListView<ContainerExtendedReso
     return items.isEmpty() ? Map.of() : ClassResources.among(items.stream().map(Item::resource).toList(), objects);
   }
 
-  /** Those of the {@link #classes} that the pod needs on this node. */
+  /** Returns the entries of {@link #classes} for the resources that this node lacks. */
   static Map<String, String> neededOn(NodeFacts node, Map<String, String> classes) {
     var needed = new HashMap<>(classes);
     needed.keySet().removeIf(resource -> node.allocatable().amount(resource) > 0);
     return needed;
   }
 
-  /** Empty if the pod needs no such claim on this node. */
+  /** Returns the claim that the pod needs on this node, if any. */
   public static Optional<ExtendedClaim> on(NodeFacts node, PodInfo pod, Map<String, String> classes) {
     return classes.isEmpty() ? Optional.empty() : of(pod, neededOn(node, classes));
   }
@@ -56,7 +56,7 @@ public record ExtendedClaim(ResourceClaim object, ListView<ContainerExtendedReso
     var requests = object.editSpec().editDevices().editRequests();
     var mappings = PodExtendedResourceClaimStatus.empty().editRequestMappings();
     var later = new LinkedHashMap<String, Item>();
-    // From the last container, because an init container uses the devices of those that start after it.
+    // Start with the last container, because an init container uses the devices of those that start after it.
     for (var item : pod.demand().extended().items().reversed()) {
       var deviceClass = classes.get(item.resource());
       if (deviceClass == null) {

@@ -14,10 +14,10 @@ import java.util.TreeMap;
 /**
  * A device for a request.
  *
- * @param consumed of the capacities of a shareable device; empty for others
+ * @param consumed the capacity taken from a shareable device; empty for other devices
  */
 record Pick(Request request, PoolDevice device, Map<String, Quantity> consumed) {
-  /** Empty if the device lacks a requested capacity, or its policy does not allow the amount. */
+  /** Returns the pick; empty if the device lacks a requested capacity, or its policy does not allow the amount. */
   static Optional<Pick> of(Request request, PoolDevice device) {
     var capacities = device.fields().capacity();
     var wanted = request.fields().capacity().requests();

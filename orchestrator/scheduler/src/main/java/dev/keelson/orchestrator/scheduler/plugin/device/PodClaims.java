@@ -16,9 +16,9 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** The ResourceClaims of a pod, as they are during one attempt to schedule it. */
+/** The ResourceClaims of a pod during one scheduling attempt. Only that attempt's thread uses an instance. */
 public final class PodClaims {
-  /** Consumers of one claim, as the API limits them. */
+  /** The API's limit on the consumers of one claim. */
   private static final int RESERVED_MAX = 256;
 
   public static final String UNAVAILABLE = "resourceclaim not available on the node";
@@ -28,13 +28,13 @@ public final class PodClaims {
   private final List<ResourceClaim> pending = new ArrayList<>();
   private final Optional<Allocator> allocator;
 
-  /** Only the first is shown: the others may differ from node to node, and would make the message long. */
+  /** The first allocation error. Others may differ from node to node, and would make the message long. */
   private Optional<String> failure = Optional.empty();
 
   /**
    * A claim to reserve for the pod.
    *
-   * @param allocation to write; empty if the claim has one
+   * @param allocation the allocation to write; empty if the claim already has one
    */
   public record Reservation(ResourceClaim claim, Optional<AllocationResult> allocation) {}
 
@@ -44,7 +44,7 @@ public final class PodClaims {
     }
   }
 
-  /** For the nodes that have all extended resources of the pod. Throws like {@link #byNode}. */
+  /** Reads the claims for nodes that have all extended resources of the pod. Throws like {@link #byNode}. */
   PodClaims(PodInfo pod, DeviceObjects objects, Duration filterTimeout) {
     this(pod, objects, filterTimeout, Optional.empty());
   }
@@ -74,8 +74,8 @@ public final class PodClaims {
   }
 
   /**
-   * Nodes differ in the extended resources for which the pod needs an {@link ExtendedClaim}. This method throws an
-   * {@link Unallocatable} if the pod has to wait, whatever the node; the function does if it has to on that node.
+   * Returns the claims as a function of the node, which decides whether an {@link ExtendedClaim} is needed. Throws
+   * {@link Unallocatable} if the pod must wait on every node; the function throws it for a single node.
    */
   static Function<NodeFacts, PodClaims> byNode(PodInfo pod, DeviceObjects objects, Duration filterTimeout) {
     var classes = ExtendedClaim.classes(pod, objects);
@@ -111,7 +111,7 @@ public final class PodClaims {
     return claim.status().reservedFor().size() == (isReservedFor(claim, pod) ? 1 : 0);
   }
 
-  /** What has to be written before the pod is bound to the node; empty if it does not fit there (any more). */
+  /** Returns the reservations to write before the pod is bound; empty if it no longer fits the node. */
   public static Optional<List<Reservation>> reservations(PodInfo pod, DeviceObjects objects, NodeFacts node) {
     try {
       return byNode(pod, objects, Duration.ZERO).apply(node).reservations(node);
@@ -133,9 +133,9 @@ public final class PodClaims {
   }
 
   /**
-   * A claim to deallocate, so that the pod can get other devices.
+   * Returns a claim to deallocate, so that the pod can get other devices.
    *
-   * @param nodes that passed the filters before this plugin
+   * @param nodes the nodes that passed the filters before this plugin
    */
   public static Optional<ResourceClaim> inTheWay(PodInfo pod, DeviceObjects objects, List<NodeFacts> nodes) {
     try {

@@ -20,9 +20,9 @@ import java.util.List;
  * One way to satisfy a request of a claim: the request itself, or one of its {@code firstAvailable}.
  *
  * @param parent the name of the request
- * @param name as results have it: {@code request} or {@code request/subrequest}
- * @param rank among the alternatives; 0 is the preferred one
- * @param fields also those of a subrequest, which has the same ones except for adminAccess
+ * @param name the name in allocation results: {@code request} or {@code request/subrequest}
+ * @param rank the position among the alternatives; 0 is the preferred one
+ * @param fields the request's fields; a subrequest has the same ones except for adminAccess
  */
 record Request(String parent, String name, int rank, ExactDeviceRequest fields, DeviceClass deviceClass) {
   /** The alternatives for a request, in their order. */

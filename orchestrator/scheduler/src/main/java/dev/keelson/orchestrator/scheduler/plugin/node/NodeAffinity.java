@@ -56,7 +56,7 @@ public final class NodeAffinity implements Filter, Score {
     return constraints.allow(node) ? Optional.empty() : OTHER;
   }
 
-  /** Pods of daemon sets name their node: then there is no need to look at all others. */
+  /** Returns the node names that the affinity requires, as for DaemonSet pods. Other nodes need no check. */
   private static Optional<Set<String>> names(NodeAffinityTerms constraints) {
     if (constraints.required().isEmpty()) {
       return Optional.empty();
@@ -85,7 +85,7 @@ public final class NodeAffinity implements Filter, Score {
     };
   }
 
-  /** The sum of the weights of the preferences that hold. */
+  /** Scores each node by the total weight of the preferred terms that it matches. */
   @Override
   public long[] of(PodInfo pod, List<NodeInfo> feasible, Snapshot snapshot) {
     var preferred = pod.constraints().nodes().preferred();

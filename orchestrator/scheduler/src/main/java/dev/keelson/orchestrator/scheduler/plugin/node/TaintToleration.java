@@ -48,7 +48,7 @@ public final class TaintToleration implements Filter, Score {
     };
   }
 
-  /** The fewer disliked taints, the better. */
+  /** Prefers the nodes with the fewest untolerated PreferNoSchedule taints. */
   @Override
   public long[] of(PodInfo pod, List<NodeInfo> feasible, Snapshot snapshot) {
     var tolerations = pod.constraints().tolerations().stream().filter(Toleration::isOfPreferences).toList();

@@ -22,7 +22,7 @@ public final class BalancedAllocation implements Score {
     return "NodeResourcesBalancedAllocation";
   }
 
-  /** A pod without requests does not change the balance; otherwise all of them would run on the same node. */
+  /** Skips pods without requests. They do not change the balance, so all would go to the same node. */
   @Override
   public long[] of(PodInfo pod, List<NodeInfo> feasible, Snapshot snapshot) {
     var requests = pod.demand().requests();
@@ -31,7 +31,7 @@ public final class BalancedAllocation implements Score {
         : Scores.each(feasible, node -> score(requests, node));
   }
 
-  /** 100 less the standard deviation of the fractions that would be taken. */
+  /** Returns 100 minus the standard deviation of the resources' utilization, in percent. */
   private long score(Resources asked, NodeInfo node) {
     var fractions = new double[resources.size()];
     var count = 0;
@@ -47,7 +47,7 @@ public final class BalancedAllocation implements Score {
 
   private static double deviation(double[] fractions, int count) {
     if (count <= 2) {
-      // Exact where the usual case would round.
+      // For two values, this avoids the rounding errors of the general formula.
       return count < 2 ? 0 : Math.abs(fractions[0] - fractions[1]) / 2;
     }
     var mean = Arrays.stream(fractions, 0, count).sum() / count;

@@ -9,7 +9,7 @@ import java.util.List;
 public sealed interface FitScore {
   List<WeightedResource> resources();
 
-  /** For one resource, 0 to 100. */
+  /** Scores one resource from 0 to 100. */
   long of(long used, long all);
 
   record LeastAllocated(List<WeightedResource> resources) implements FitScore {
@@ -26,11 +26,10 @@ public sealed interface FitScore {
     }
   }
 
-  /** A line through points of utilization in percent and score 0 to 10, which counts tenfold. */
+  /** A piecewise linear function from utilization in percent to a score of 0 to 10, which is scaled to 100. */
   record RequestedToCapacityRatio(List<WeightedResource> resources, List<Point> shape) implements FitScore {
     private static final long SCALE = Score.BEST / 10;
 
-    /** A corner of the line. */
     public record Point(long utilizationPercent, long score) {}
 
     @Override
@@ -59,7 +58,7 @@ public sealed interface FitScore {
     }
   }
 
-  /** Whether a score of 0 says nothing rather than the worst, and the mean is rounded. */
+  /** Whether resources with a score of 0 are left out of the mean, and the mean is rounded. */
   default boolean isShaped() {
     return false;
   }
@@ -73,7 +72,7 @@ public sealed interface FitScore {
       var all = node.facts().allocatable().amount(name);
       var asked = demand.reckoned().amount(name);
       if (all == 0 || (asked == 0 && name.indexOf('/') >= 0)) {
-        // A device that the pod does not want is no reason for or against a node.
+        // Skip resources that the node lacks, and extended ones that the pod does not request.
         continue;
       }
       var score = of(node.reckoned().amount(name) + asked, all);

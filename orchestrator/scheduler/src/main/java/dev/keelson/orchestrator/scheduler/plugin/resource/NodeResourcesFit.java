@@ -47,7 +47,7 @@ public final class NodeResourcesFit implements Filter, Score {
   private Optional<FilterFailure> objection(Resources asked, NodeInfo node, Set<String> ofClasses) {
     var all = node.facts().allocatable();
     var taken = node.requested();
-    // The usual case first, without a list.
+    // The fast path, which allocates nothing.
     if (node.pods().size() < node.facts().podsMax() && asked.extended().isEmpty()
         && fits(asked.milliCpu(), taken.milliCpu(), all.milliCpu())
         && fits(asked.memoryBytes(), taken.memoryBytes(), all.memoryBytes())
@@ -100,7 +100,7 @@ public final class NodeResourcesFit implements Filter, Score {
     };
   }
 
-  /** The DeviceClasses are not known here, so any extended resource may be of one. */
+  /** Whether the pod fits the empty node. Assumes that a DeviceClass provides any missing extended resource. */
   private boolean couldHold(NodeFacts node, Resources asked) {
     return objection(asked, NodeInfo.empty(node), asked.extended().keySet()).isEmpty();
   }

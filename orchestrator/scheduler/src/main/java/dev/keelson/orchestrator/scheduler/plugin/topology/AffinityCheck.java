@@ -9,11 +9,11 @@ import dev.keelson.orchestrator.scheduler.snapshot.Snapshot;
 import java.util.Optional;
 
 /**
- * Checks nodes by the required affinity between pods.
+ * Checks nodes against required pod affinity and anti-affinity, from counts per topology domain.
  *
- * @param wanted pods that it requires near, each counted where it matches all of the terms
- * @param unwanted pods that it forbids near
- * @param averse pods that forbid it near them
+ * @param wanted the pods that match all of the pod's affinity terms
+ * @param unwanted the pods that match one of its anti-affinity terms
+ * @param averse the pods whose anti-affinity terms match the pod
  */
 record AffinityCheck(PodInfo pod, TermMatches matches, TopologyCounts wanted, TopologyCounts unwanted,
     TopologyCounts averse) implements Check {

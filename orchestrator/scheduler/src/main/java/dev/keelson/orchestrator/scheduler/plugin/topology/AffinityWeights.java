@@ -7,7 +7,10 @@ import dev.keelson.orchestrator.scheduler.snapshot.PodTerm;
 import dev.keelson.orchestrator.scheduler.snapshot.node.Weighted;
 import java.util.List;
 
-/** Sums up the preferences of a pod and of existing pods for each topology domain. */
+/**
+ * Sums up the preferences of a pod and of existing pods for each topology domain. Only the thread of one scheduling
+ * attempt uses an instance.
+ */
 final class AffinityWeights {
   private final PodInfo pod;
   private final TermMatches matches;
@@ -22,13 +25,13 @@ final class AffinityWeights {
     return counts;
   }
 
-  /** What the pod thinks of another that is on a node. */
+  /** Adds the pod's preferred terms that match an existing pod. */
   void addOwn(NodeInfo node, PodInfo other) {
     add(pod.constraints().pods().preferred(), other, node, 1);
     add(pod.constraints().pods().untoleratedCount(), other, node, -1);
   }
 
-  /** What another that is on a node thinks of the pod. */
+  /** Adds the terms of an existing pod that match the pod. */
   void addTheirs(NodeInfo node, PodInfo other, int hardWeight, boolean preferencesToo) {
     var theirs = other.constraints().pods();
     if (hardWeight > 0) {

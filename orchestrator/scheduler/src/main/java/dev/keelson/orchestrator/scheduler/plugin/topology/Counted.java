@@ -11,10 +11,11 @@ import java.util.Set;
 
 /**
  * Counts the pods that a selector matches. Within a namespace, that only depends on labels, and the pods of a workload
- * share the same instance of their labels. So the selector is applied once per workload, not once per pod.
+ * share the same instance of their labels. So the selector is applied once per workload, not once per pod. Only the
+ * thread of one scheduling attempt uses an instance.
  */
 final class Counted {
-  /** So few pods are counted as quickly as looked up. */
+  /** Below this number of pods on a node, counting is as fast as a cache lookup. */
   private static final int WORTH_REMEMBERING_MIN = 4;
   private static final Set<Operator> DEMANDING = Set.of(Operator.EQUALS, Operator.DOUBLE_EQUALS, Operator.IN);
 

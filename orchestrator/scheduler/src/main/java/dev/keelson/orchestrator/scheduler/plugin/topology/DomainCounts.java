@@ -7,16 +7,16 @@ import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The number of matching pods in each topology domain. */
+/** The number of matching pods in each topology domain. Only the thread of one scheduling attempt uses an instance. */
 final class DomainCounts {
   private final SpreadRule rule;
   private final PodInfo pod;
   private final Counted counted;
 
-  /** A domain counts with 0 as soon as a node of it does. */
+  /** The count per domain. Every domain with an eligible node has an entry, even if it is 0. */
   private final Map<String, Integer> counts;
 
-  /** The least of {@code counts}, once asked for; null when it must be looked for. */
+  /** The cached minimum of {@code counts}; null if it must be recomputed. */
   private @Nullable Integer least;
 
   private DomainCounts(SpreadRule rule, PodInfo pod, Counted counted, Map<String, Integer> counts) {
@@ -49,7 +49,7 @@ final class DomainCounts {
 
   boolean isTooManyWithOneMoreIn(String domain) {
     var self = rule.selector().isPresent() && rule.selector().get().matches(pod.id().labels()) ? 1 : 0;
-    // In long: without any domain the least is beyond all counts.
+    // Computed as long, because the minimum is Integer.MAX_VALUE if there is no domain.
     return (long) counts.getOrDefault(domain, 0) + self - least() > rule.skewMax();
   }
 

@@ -14,13 +14,15 @@ import java.util.stream.LongStream;
 
 /** Places pods near other pods or away from them, as either side requests it. */
 public final class InterPodAffinity implements Filter, Score {
-  /** Unless a profile says otherwise. */
+  /** The default hardPodAffinityWeight. */
   public static final int HARD_WEIGHT = 1;
 
   private final int hardWeight;
   private final boolean heedsPreferencesOfOthers;
 
-  /** {@code hardWeight}: how much it counts that a pod over there requires to be near this one. */
+  /**
+   * @param hardWeight the score for matching the required affinity of an existing pod
+   */
   public InterPodAffinity(int hardWeight, boolean heedsPreferencesOfOthers) {
     this.hardWeight = hardWeight;
     this.heedsPreferencesOfOthers = heedsPreferencesOfOthers;
@@ -35,7 +37,7 @@ public final class InterPodAffinity implements Filter, Score {
   public Preparation prepare(PodInfo pod, Snapshot snapshot) {
     var terms = pod.constraints().pods();
     var nobodyCares = terms.required().isEmpty() && terms.forbidden().isEmpty() && snapshot.opinionatedPods() == 0;
-    // Nominated pods are added to nodes in trials, with all their constraints.
+    // Nominated pods are added to nodes during the check, and may bring their own terms.
     return nobodyCares && snapshot.nominated().isEmpty()
         ? new Preparation.Content()
         : new Preparation.Ask(AffinityCheck.of(pod, snapshot));
@@ -53,7 +55,7 @@ public final class InterPodAffinity implements Filter, Score {
     };
   }
 
-  /** Labels of namespaces are not known here, so those that depend on them are taken to match. */
+  /** Whether the other pod may match a required term. Namespace labels are unknown here, and assumed to match. */
   private static boolean isWanted(PodInfo pod, PodInfo other) {
     return pod.constraints().pods().required().stream().anyMatch(
         term -> term.namespaceSelector().isPresent() || term.matches(other, _ -> other.id().labels()));

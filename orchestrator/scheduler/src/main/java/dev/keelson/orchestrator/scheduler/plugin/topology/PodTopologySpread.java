@@ -12,13 +12,11 @@ import dev.keelson.orchestrator.scheduler.snapshot.SpreadRule;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * Spreads similar pods evenly over topology domains, by the pod's constraints or, without any, by those of the profile.
- */
+/** Spreads similar pods evenly over topology domains, by the pod's constraints or else the profile's defaults. */
 public final class PodTopologySpread implements Filter, Score {
   static final String HOSTNAME = "kubernetes.io/hostname";
 
-  /** The system's default: those of one service or owner over nodes, and a little over zones. */
+  /** The default constraints, which spread the pods of a service or owner over nodes and, more loosely, over zones. */
   public static final List<SpreadRule> SYSTEM_DEFAULTS =
       List.of(preference(HOSTNAME, 3), preference("topology.kubernetes.io/zone", 5));
 
@@ -26,9 +24,9 @@ public final class PodTopologySpread implements Filter, Score {
   private final boolean ofSystem;
 
   /**
-   * With rules for pods that have none.
+   * Creates the plugin with default constraints for pods that have none.
    *
-   * @param ofSystem the rules are not the administrator's: nodes that lack a label count for the rules that they can
+   * @param ofSystem whether these are the system's defaults, for which a node need not have all topology labels
    */
   public PodTopologySpread(List<SpreadRule> defaults, boolean ofSystem) {
     this.defaults = List.copyOf(defaults);
@@ -82,7 +80,7 @@ public final class PodTopologySpread implements Filter, Score {
       case Change.NodeAdded _, Change.NodeRemoved _, Change.PodItselfChanged _ -> true;
       case Change.NodeChanged(var before, var after) ->
           !before.labels().equals(after.labels()) || !before.taints().equals(after.taints());
-      // One more in another domain raises the least there.
+      // A pod in another domain may raise the global minimum.
       case Change.PodPlaced(var other) -> isCounted(pod, other);
       case Change.PodGone(var other) -> isCounted(pod, other);
       case Change.PodChanged(var before, var after) -> isCounted(pod, before) != isCounted(pod, after);

@@ -66,7 +66,7 @@ final class SpreadScore {
     }
   }
 
-  /** Counted over all nodes, but only in domains that come into question. */
+  /** Counts the matching pods on all nodes, but only in the domains of eligible nodes. */
   private Map<String, Integer> domains(
       SpreadRule rule, Counted counted, List<NodeInfo> eligible, Snapshot snapshot) {
     var counts = new HashMap<String, Integer>();

@@ -8,7 +8,7 @@ import java.util.Map;
 
 /**
  * Caches which pods an affinity term matches, by instance of the term and of the labels, which the pods of a workload
- * share.
+ * share. Only the thread of one scheduling attempt uses an instance.
  */
 final class TermMatches {
   private final ClusterObjects clusterObjects;

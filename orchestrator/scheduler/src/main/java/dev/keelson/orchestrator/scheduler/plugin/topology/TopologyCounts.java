@@ -4,7 +4,7 @@ import dev.keelson.orchestrator.scheduler.snapshot.NodeInfo;
 import java.util.HashMap;
 import java.util.Map;
 
-/** A number for each value of each topology key. */
+/** A counter for each topology domain (label key and value). Only the thread of one scheduling attempt uses it. */
 final class TopologyCounts {
   private final Map<String, Map<String, Long>> byKey;
 
@@ -22,7 +22,7 @@ final class TopologyCounts {
     return new TopologyCounts(copy);
   }
 
-  /** Counts where the node is; nowhere, if it has no such label. */
+  /** Adds to the counter of the node's domain, if the node has the label. */
   void add(String key, NodeInfo node, long amount) {
     var value = node.facts().labels().get(key);
     if (value != null && amount != 0) {
@@ -33,14 +33,14 @@ final class TopologyCounts {
     }
   }
 
-  /** Where the node is. */
+  /** Returns the counter of the node's domain. */
   long at(String key, NodeInfo node) {
     var counts = byKey.get(key);
     var value = node.facts().labels().get(key);
     return counts == null || value == null ? 0 : counts.getOrDefault(value, 0L);
   }
 
-  /** Over all keys, where the node is. */
+  /** Returns the sum of the counters of the node's domains, over all keys. */
   long at(NodeInfo node) {
     var sum = 0L;
     for (var key : byKey.keySet()) {

@@ -2,9 +2,9 @@
  * Plugins for the position of pods relative to other pods: near, away, or evenly spread over the values of a node
  * label.
  *
- * <p>Enter at {@link dev.keelson.orchestrator.scheduler.plugin.topology.InterPodAffinity} and {@link
- * dev.keelson.orchestrator.scheduler.plugin.topology.PodTopologySpread}. No state: pods are counted once for the whole
- * snapshot, and then each node is only looked up.
+ * <p>Enter at {@link dev.keelson.orchestrator.scheduler.plugin.topology.InterPodAffinity} and
+ * {@link dev.keelson.orchestrator.scheduler.plugin.topology.PodTopologySpread}. The thread of a scheduling attempt
+ * counts pods once for the whole snapshot, and then only looks up each node.
  *
  * <p>Must not know: the resources of nodes.
  */

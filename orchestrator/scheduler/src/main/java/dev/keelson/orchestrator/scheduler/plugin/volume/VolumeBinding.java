@@ -64,7 +64,7 @@ public record VolumeBinding(Duration bindTimeout) implements Filter {
     return new Preparation.Ask(node -> objection(node.facts(), reaches, waiting, needs, cluster));
   }
 
-  /** Of a new volume: where its driver has capacity, and the bytes that it takes of the node's own room. */
+  /** The needs of a new volume: the nodes where its driver has capacity, and its bytes of node-local storage. */
   private record Need(VolumeTopology capacity, long bytes) {}
 
   private static Optional<FilterFailure> objection(NodeFacts node, List<VolumeTopology> reaches,

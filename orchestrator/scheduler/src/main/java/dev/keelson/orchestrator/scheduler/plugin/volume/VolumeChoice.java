@@ -18,8 +18,8 @@ import java.util.Set;
 /**
  * The volumes for a pod's unbound claims on a given node.
  *
- * @param taken volumes that exist, by the name of the claim
- * @param made claims for which new ones are made
+ * @param taken the existing volume for each claim, by claim name
+ * @param made the claims for which volumes are provisioned
  */
 public record VolumeChoice(Map<String, String> taken, Set<String> made) {
   public VolumeChoice {
@@ -27,7 +27,7 @@ public record VolumeChoice(Map<String, String> taken, Set<String> made) {
     made = Set.copyOf(made);
   }
 
-  /** Claims of the pod that wait for it, by name; those that ask for least come first, to leave the rest for others. */
+  /** Returns the pod's WaitForFirstConsumer claims by name, smallest first, so that large volumes stay available. */
   public static Map<String, Claim.Waiting> waiting(PodInfo pod, ClusterObjects clusterObjects) {
     if (pod.demand().claims().isEmpty()) {
       return Map.of();
@@ -46,7 +46,7 @@ public record VolumeChoice(Map<String, String> taken, Set<String> made) {
     return Collections.unmodifiableMap(ordered);
   }
 
-  /** Empty when one of them cannot have any there. */
+  /** Chooses volumes on a node; empty if any claim cannot get one there. */
   public static Optional<VolumeChoice> on(NodeFacts node, Map<String, Claim.Waiting> claims) {
     var taken = new HashMap<String, String>();
     var made = new HashSet<String>();
@@ -67,7 +67,7 @@ public record VolumeChoice(Map<String, String> taken, Set<String> made) {
     return Optional.of(new VolumeChoice(taken, made));
   }
 
-  /** Where a new volume was asked for, it is waited for. */
+  /** Finds an existing volume, unless provisioning has already been requested for the claim. */
   private static Optional<String> free(NodeFacts node, Claim.Waiting claim, Collection<String> taken) {
     return claim.selectedNode().isEmpty()
         ? claim.free().stream().filter(volume -> !taken.contains(volume.name()))

@@ -38,7 +38,7 @@ public final class VolumeZone implements Filter {
         : new Preparation.Ask(node -> isThere(node.facts(), zones) ? Optional.empty() : ELSEWHERE);
   }
 
-  /** Nodes of a cluster without zones can use all. */
+  /** Whether the node is in the volumes' zones. A node without zone labels can use any volume. */
   private static boolean isThere(NodeFacts node, List<Map<String, Set<String>>> zones) {
     boolean hasZone = zones.stream().flatMap(each -> each.keySet().stream())
         .anyMatch(key -> !label(node, key).isEmpty());

@@ -1,9 +1,9 @@
 /**
  * Plugins for volumes: a pod runs where its volumes are accessible or can be provisioned.
  *
- * <p>Enter at {@link dev.keelson.orchestrator.scheduler.plugin.volume.VolumeBinding}. No state. {@link
- * dev.keelson.orchestrator.scheduler.plugin.volume.VolumeChoice} has the volumes for a pod on a node; the caller writes
- * them.
+ * <p>Enter at {@link dev.keelson.orchestrator.scheduler.plugin.volume.VolumeBinding}. Plugins are immutable, and run on
+ * the caller's thread. {@link dev.keelson.orchestrator.scheduler.plugin.volume.VolumeChoice} has the volumes for a pod
+ * on a node; the caller writes them.
  *
  * <p>Must not know: where claims and volumes are stored.
  */

@@ -23,6 +23,6 @@ public interface DeviceObjects {
 
   Selectors selectors();
 
-  /** For the timeout of a search. */
+  /** Returns the clock for the timeout of a search. */
   InstantSource clock();
 }

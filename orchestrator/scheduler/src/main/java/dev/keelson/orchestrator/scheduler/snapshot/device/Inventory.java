@@ -14,9 +14,9 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** The devices that can be allocated: those of pools whose newest generation is complete and consistent. */
+/** The devices that can be allocated: those of pools whose newest generation is complete and consistent. Immutable. */
 public final class Inventory {
-  /** The key for what is not tied to one node by name. */
+  /** The key for devices and pools that are not tied to a single node. */
   private static final String SEVERAL = "";
 
   private final Map<DeviceId, PoolDevice> devices = new HashMap<>();
@@ -33,7 +33,7 @@ public final class Inventory {
     pools.forEach(this::addByNode);
   }
 
-  /** A node's slices that form a whole pool stand alone, so that no other node can hide them by using the same name. */
+  /** Adds a pool. A node's slices that are complete count on their own, so another node cannot hide them by name. */
   private void addByNode(String pool, List<ResourceSliceSpec> specs) {
     var ofNodes = new TreeMap<String, List<ResourceSliceSpec>>();
     specs.forEach(spec -> ofNodes.computeIfAbsent(nodeName(spec), _ -> new ArrayList<>()).add(spec));
@@ -91,7 +91,7 @@ public final class Inventory {
         unusable.computeIfAbsent(reach.node(), _ -> new ArrayList<>()).add(new UnusablePool(reach, problem)));
   }
 
-  /** In the order in which they are tried: those that need no preparation before binding first, local ones first. */
+  /** Returns a node's devices in search order: those without binding conditions first, then local before shared. */
   public List<PoolDevice> on(NodeFacts node) {
     return near(byNode, node).filter(device -> device.reach().includes(node))
         .sorted(Comparator.comparing(device -> !device.fields().bindingConditions().isEmpty())).toList();

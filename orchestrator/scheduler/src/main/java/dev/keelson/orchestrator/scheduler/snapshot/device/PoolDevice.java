@@ -31,7 +31,7 @@ public final class PoolDevice {
     return counters;
   }
 
-  /** What it takes from its pool's counter sets while it is allocated. */
+  /** Returns what the device consumes of its pool's counter sets while it is allocated. */
   Map<Supply, Quantity> counters() {
     return counters;
   }
@@ -40,7 +40,7 @@ public final class PoolDevice {
     return id;
   }
 
-  /** As in its slice. */
+  /** Returns the device's entry in its slice. */
   public Device fields() {
     return fields;
   }
@@ -53,7 +53,7 @@ public final class PoolDevice {
     return fields.allowMultipleAllocations().orElse(false);
   }
 
-  /** Absent if it has none of this fully qualified name. The driver's own attributes need no domain. */
+  /** Returns an attribute by its fully qualified name. A slice may omit the domain if it is the driver's name. */
   public DeviceAttribute attribute(String name) {
     var attributes = fields.attributes();
     return attributes.containsKey(name) || !name.startsWith(id.driver() + "/")

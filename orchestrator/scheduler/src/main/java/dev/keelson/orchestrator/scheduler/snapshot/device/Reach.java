@@ -9,7 +9,7 @@ import java.util.Optional;
 /**
  * The nodes from which a device can be used.
  *
- * @param node empty unless it is exactly one
+ * @param node the node's name if there is exactly one; otherwise empty
  * @param selector absent for one node and for all nodes
  */
 public record Reach(String node, NodeSelector selector, List<NodeTerm> terms) {

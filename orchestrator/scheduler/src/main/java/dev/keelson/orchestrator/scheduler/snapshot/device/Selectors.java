@@ -6,17 +6,20 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.WeakHashMap;
 
-/** Evaluates device selectors, and caches those that were used last with their results. */
+/**
+ * Evaluates device selectors, and caches the most recently used ones with their results. Only the thread that owns the
+ * {@link DeviceObjects} uses it.
+ */
 public final class Selectors {
   private static final int CACHED_MAX = 64;
 
-  /** A pod with more selectors than the cache holds has them compiled again for every node. */
+  /** Compilation is charged, because a pod with more selectors than the cache holds recompiles them for every node. */
   private static final int COMPILATION_COST = 5_000;
   private static final int CHARACTER_COST = 5;
 
   private final LinkedHashMap<String, Compiled> cache = new LinkedHashMap<>(CACHED_MAX, 1, true);
 
-  /** The results go with the inventory that their devices belong to. */
+  /** A selector and its results, which are weakly held and so vanish with their inventory. */
   private record Compiled(DeviceSelector selector, Map<PoolDevice, Boolean> results) {}
 
   /** Throws a {@link BadExpression} if the selector fails, or exceeds the budget. */

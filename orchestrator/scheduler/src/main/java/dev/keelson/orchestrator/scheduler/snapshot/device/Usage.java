@@ -8,14 +8,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Which devices are allocated, and how much of their capacities and of their pools' counters. */
+/**
+ * Tracks which devices are allocated, and how much of their capacities and of their pools' counters. Only the thread of
+ * one scheduling attempt uses an instance.
+ */
 public final class Usage {
   private final Inventory inventory;
   private final Map<DeviceId, Integer> users = new HashMap<>();
   private final Set<DeviceId> exclusive = new HashSet<>();
   private final Map<Supply, Quantity> used = new HashMap<>();
 
-  /** Admin access takes nothing away from others. */
+  /** Sums up the allocations, except those with admin access, which consume nothing. */
   public Usage(Inventory inventory, List<AllocationResult> allocations) {
     this.inventory = inventory;
     for (var allocation : allocations) {
@@ -27,7 +30,7 @@ public final class Usage {
     }
   }
 
-  /** Whether the device can have another user, whatever that needs of its capacity. */
+  /** Whether the device can be allocated once more, regardless of its remaining capacity. */
   public boolean isOpen(PoolDevice device) {
     if (users.containsKey(device.id())) {
       return device.isShareable() && !exclusive.contains(device.id());
@@ -46,7 +49,7 @@ public final class Usage {
     return used.getOrDefault(supply, Quantity.ZERO).plus(more).compareTo(total) <= 0;
   }
 
-  /** A device consumes its counters once, however many share it. */
+  /** Records an allocation. A device consumes its counters once, however many claims share it. */
   public void take(DeviceId id, boolean shared, Map<String, Quantity> consumed) {
     if (users.merge(id, 1, Integer::sum) == 1) {
       counters(id).forEach((supply, amount) -> used.merge(supply, amount, Quantity::plus));

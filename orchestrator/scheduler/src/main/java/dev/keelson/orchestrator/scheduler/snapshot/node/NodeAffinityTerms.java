@@ -7,7 +7,7 @@ import java.util.Optional;
 /**
  * The nodeSelector and nodeAffinity of a pod.
  *
- * @param required any of them will do; empty when the pod requires nothing, an empty list when nothing will do
+ * @param required the terms, of which a node must match one; absent if the pod has no required affinity
  */
 public record NodeAffinityTerms(
     LabelSelector selector, Optional<List<NodeTerm>> required, List<Weighted<NodeTerm>> preferred) {

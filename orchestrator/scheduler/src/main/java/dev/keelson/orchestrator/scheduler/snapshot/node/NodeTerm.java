@@ -10,7 +10,7 @@ import java.util.Optional;
 /**
  * A term of a node affinity: all of its conditions must be true. An empty term matches no node.
  *
- * @param fields conditions on {@value #NAME}, the one field there is
+ * @param fields conditions on {@value #NAME}, the only supported field
  */
 public record NodeTerm(LabelSelector labels, LabelSelector fields) {
   private static final String NAME = "metadata.name";
@@ -30,7 +30,7 @@ public record NodeTerm(LabelSelector labels, LabelSelector fields) {
         && (fields.isEverything() || fields.matches(Map.of(NAME, node.name())));
   }
 
-  /** The only nodes that can match, when the term says so by name. */
+  /** Returns the only nodes that can match, if the term selects them by name. */
   public Optional<List<String>> names() {
     return fields.requirements().stream()
         .filter(requirement -> requirement.key().equals(NAME))

@@ -10,12 +10,12 @@ import java.util.TreeMap;
 /**
  * Quantities of resources as integers.
  *
- * @param extended everything else that is counted, huge pages and devices, by name
+ * @param extended all other resources by name, such as huge pages and devices
  */
 public record Resources(long milliCpu, long memoryBytes, long ephemeralBytes, SortedMap<String, Long> extended) {
   public static final Resources NONE = new Resources(0, 0, 0, Collections.emptySortedMap());
 
-  /** Pods are counted apart: see {@link NodeFacts#podsMax}. */
+  /** Pods are counted separately: see {@link NodeFacts#podsMax}. */
   private static final String PODS = "pods";
 
   public static Resources of(Amounts amounts) {
@@ -38,7 +38,7 @@ public record Resources(long milliCpu, long memoryBytes, long ephemeralBytes, So
     return amounts.find(name).orElse(Quantity.ZERO);
   }
 
-  /** By its name in Kubernetes; {@code cpu} in thousandths. */
+  /** Returns the amount of a resource by name; {@code cpu} is in thousandths. */
   public long amount(String name) {
     return switch (name) {
       case "cpu" -> milliCpu;

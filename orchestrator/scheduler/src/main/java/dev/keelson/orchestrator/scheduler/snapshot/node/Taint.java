@@ -5,7 +5,7 @@ import java.util.List;
 
 /** A taint of a node, read once because it is checked for every pod. */
 public record Taint(String key, String value, TaintEffect effect) {
-  /** An unknown effect keeps no pod off the node. */
+  /** Treats an unknown effect as PreferNoSchedule. */
   public Taint {
     if (effect == TaintEffect.UNSET || effect == TaintEffect.UNRECOGNIZED) {
       effect = TaintEffect.PREFER_NO_SCHEDULE;

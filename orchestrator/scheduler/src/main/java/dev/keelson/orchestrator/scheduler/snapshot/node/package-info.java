@@ -1,5 +1,5 @@
 /**
- * What a node is to the scheduler: its labels, resources and taints; and what a pod demands of it.
+ * The scheduler's view of a node (labels, resources, taints), and the pod constraints that are matched against it.
  *
  * <p>Enter at {@link dev.keelson.orchestrator.scheduler.snapshot.node.NodeFacts}. Immutable values.
  *

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 final class DiskReader {
   private DiskReader() {}
 
-  /** Those that count towards the limit of a CSI driver. */
+  /** Returns the inline volumes that count towards the attach limit of a CSI driver. */
   static List<Attachment> attachments(Pod pod) {
     var attachments = new ArrayList<Attachment>();
     for (var volume : pod.spec().volumes()) {
@@ -26,7 +26,7 @@ final class DiskReader {
     return List.copyOf(attachments);
   }
 
-  /** Those of the four kinds that cannot be attached to two machines. */
+  /** Returns the GCE, EBS, iSCSI and RBD disks, which can conflict between pods on a node. */
   static List<Disk> disks(PodSpec spec) {
     var disks = new ArrayList<Disk>();
     spec.volumes().forEach(volume -> of(volume).forEach(disks::add));
@@ -49,7 +49,7 @@ final class DiskReader {
     if (!volume.hasRbd()) {
       return Stream.empty();
     }
-    // The same image if any of the monitors is the same.
+    // Two volumes are the same image if they share any monitor.
     var image = volume.rbd();
     var name = (image.hasPool() ? image.pool() : "rbd") + " " + image.image();
     return image.monitors().stream().map(monitor -> new Disk("rbd " + monitor + " " + name, image.readOnly()));

@@ -29,7 +29,7 @@ import java.util.stream.Stream;
 
 /** Reads what the scheduler needs of a pod. */
 public final class PodReader {
-  /** What a container counts with that asks for nothing (kube-scheduler's non-zero requests). */
+  /** The defaults for scoring a container without requests (kube-scheduler's non-zero requests). */
   private static final Amounts LITTLE =
       new Amounts(Map.of("cpu", Quantity.parse("100m"), "memory", Quantity.parse("200Mi")));
 
@@ -77,7 +77,7 @@ public final class PodReader {
     return List.copyOf(claims.values());
   }
 
-  /** Initial containers give theirs back, unless they stay (sidecars). */
+  /** Returns the host ports of containers and sidecars. Other init containers release theirs. */
   private static List<HostPort> ports(PodSpec spec) {
     var sidecars = spec.initContainers().stream().filter(Containers::isSidecar);
     var ports = new ArrayList<HostPort>();
@@ -92,7 +92,7 @@ public final class PodReader {
     return List.copyOf(ports);
   }
 
-  /** As nodes name it: never without a tag. */
+  /** Adds the tag {@code latest} if there is none, as in the image names that nodes report. */
   private static String image(String name) {
     return name.lastIndexOf(':') <= name.lastIndexOf('/') ? name + ":latest" : name;
   }

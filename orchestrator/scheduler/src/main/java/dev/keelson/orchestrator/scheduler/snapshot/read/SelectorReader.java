@@ -13,9 +13,9 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * Reads the {@code labelSelector} of a term or constraint, with what its matchLabelKeys add: the pod's own values of
- * those labels, wanted or not (KEP-3243, KEP-3633). Where the API server has added a key, the value at the pod's
- * creation stays, whatever its label is now.
+ * Reads the {@code labelSelector} of a term or constraint, and adds the pod's own values for matchLabelKeys and
+ * mismatchLabelKeys (KEP-3243, KEP-3633). If the API server has already merged a key, the value from the pod's creation
+ * is kept, even if the label has changed.
  */
 record SelectorReader(Map<String, String> ownLabels) {
   Optional<LabelSelector> of(PodAffinityTerm term) {

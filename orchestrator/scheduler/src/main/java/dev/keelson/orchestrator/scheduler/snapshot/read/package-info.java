@@ -1,8 +1,8 @@
 /**
  * Reads pods and nodes from the JSON of the API into the values of the snapshot.
  *
- * <p>Enter at {@link dev.keelson.orchestrator.scheduler.snapshot.read.PodReader} and {@link
- * dev.keelson.orchestrator.scheduler.snapshot.read.NodeReader}. No state.
+ * <p>Enter at {@link dev.keelson.orchestrator.scheduler.snapshot.read.PodReader} and
+ * {@link dev.keelson.orchestrator.scheduler.snapshot.read.NodeReader}. They run on the caller's thread.
  *
  * <p>Must not know: plugins, queues, clients.
  */
