@@ -13,13 +13,13 @@ import org.slf4j.LoggerFactory;
 final class AsyncRequests implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(AsyncRequests.class);
 
-  private final Semaphore places = new Semaphore(Limits.ERRANDS_MAX);
+  private final Semaphore places = new Semaphore(Limits.REQUESTS_MAX);
 
   /** Waits a limited time for running requests, so that they do not conflict with the next leader's. */
   @Override
   public void close() {
     try {
-      if (!places.tryAcquire(Limits.ERRANDS_MAX, Limits.ERRAND_END_MAX.toMillis(), TimeUnit.MILLISECONDS)) {
+      if (!places.tryAcquire(Limits.REQUESTS_MAX, Limits.SHUTDOWN_WAIT_MAX.toMillis(), TimeUnit.MILLISECONDS)) {
         LOG.warn("Timed out waiting for requests to the API server; some pod bindings may still complete");
       }
     } catch (InterruptedException hurried) {

@@ -107,7 +107,7 @@ final class Cycle implements AutoCloseable {
         } else if (allocates.isPresent()) {
           allocate(new DeviceBinder.Assignment(pod, object, node), allocates.get().bindingTimeout());
         } else {
-          go(pod, object, node);
+          bindWithVolumes(pod, object, node);
         }
       }
       case Placement.Nowhere(var diagnosis) -> {
@@ -175,7 +175,7 @@ final class Cycle implements AutoCloseable {
         // A pod that is being deleted leaves the queue, but would keep its place on the node.
         settle(assigned.pod(), assigned.node().name(), false);
       } else if (ended.ready()) {
-        go(assigned.pod(), assigned.object(), assigned.node());
+        bindWithVolumes(assigned.pod(), assigned.object(), assigned.node());
       } else {
         for (var claim : ended.abandoned()) {
           asyncRequests.send(devices.deallocation(claim, assigned.pod()));
@@ -185,7 +185,7 @@ final class Cycle implements AutoCloseable {
     }
   }
 
-  private void go(PodInfo pod, Pod object, NodeInfo node) throws InterruptedException {
+  private void bindWithVolumes(PodInfo pod, Pod object, NodeInfo node) throws InterruptedException {
     var claims = VolumeChoice.waiting(pod, clusterObjects);
     if (claims.isEmpty()) {
       state.assume(pod, node.name());

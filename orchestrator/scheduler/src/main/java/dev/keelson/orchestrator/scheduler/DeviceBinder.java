@@ -27,7 +27,7 @@ import java.util.function.Supplier;
  */
 final class DeviceBinder {
   /** How long a write with an unknown outcome may still take effect: longer than the API server's request timeout. */
-  private static final Duration DOUBT = Duration.ofSeconds(70);
+  private static final Duration UNKNOWN_WRITE_TIMEOUT = Duration.ofSeconds(70);
 
   private final ApiClient client;
   private final InstantSource clock;
@@ -104,7 +104,8 @@ final class DeviceBinder {
       var claim = entry.write().reservation().claim();
       var cached = devices.current(claim);
       boolean seen = cached.isEmpty() || ClaimWriter.version(cached.get()) >= entry.write().version();
-      boolean lost = entry.write().outcome() == Outcome.UNKNOWN && clock.instant().isAfter(entry.sent().plus(DOUBT));
+      boolean lost = entry.write().outcome() == Outcome.UNKNOWN
+          && clock.instant().isAfter(entry.sent().plus(UNKNOWN_WRITE_TIMEOUT));
       if (seen || lost) {
         each.remove();
         devices.forget(claim);

@@ -8,10 +8,10 @@ final class Limits {
    * The limit on concurrent API requests; the server handles only a few dozen at a time. The scheduling thread blocks
    * at this limit, so that decisions do not run far ahead of bindings.
    */
-  static final int ERRANDS_MAX = 48;
+  static final int REQUESTS_MAX = 48;
 
   /** The wait for running requests at shutdown. Another process may lead after 5 s (15 s lease less 10 s deadline). */
-  static final Duration ERRAND_END_MAX = Duration.ofSeconds(4);
+  static final Duration SHUTDOWN_WAIT_MAX = Duration.ofSeconds(4);
 
   /** The longest time for which the idle scheduling thread sleeps. */
   static final Duration IDLE_MAX = Duration.ofSeconds(30);

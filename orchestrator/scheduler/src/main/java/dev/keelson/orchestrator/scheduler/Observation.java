@@ -104,7 +104,7 @@ final class Observation {
     if (gated || pod.placement().deleting() || !isOurs.test(schedulerName(object))) {
       queue.remove(pod.uid());
       // A finalizer may keep it for a long time, so the node that was reserved for it becomes available.
-      giveRoomBack(pod, now);
+      dropNomination(pod, now);
       return;
     }
     var nominated = pod.placement().nominatedNode();
@@ -112,14 +112,14 @@ final class Observation {
       state.nominate(pod, nominated);
     } else if (before.filter(old -> !old.placement().nominatedNode().isEmpty()).isPresent()) {
       // The nomination was cleared. If the pod had none before, a new one may just not be written yet.
-      giveRoomBack(pod, now);
+      dropNomination(pod, now);
     }
     if (!state.holds(pod.uid())) {
       queue.put(pod, now);
     }
   }
 
-  private void giveRoomBack(PodInfo pod, Instant now) {
+  private void dropNomination(PodInfo pod, Instant now) {
     state.nominatedNode(pod.uid()).ifPresent(node -> {
       state.withdrawNomination(pod.uid());
       queue.changed(new Change.PodGone(pod.on(node)), now);

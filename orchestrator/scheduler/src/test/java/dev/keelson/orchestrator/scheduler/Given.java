@@ -82,7 +82,7 @@ public final class Given {
   public static Snapshot snapshot(List<NodeInfo> nodes, ClusterObjects cluster) {
     var ordinals = new HashMap<String, Integer>();
     nodes.forEach(node -> ordinals.put(node.name(), ordinals.size()));
-    var opinionated = nodes.stream().mapToInt(node -> node.opinionated().size()).sum();
-    return new Snapshot(List.copyOf(nodes), Collections.unmodifiableMap(ordinals), Map.of(), opinionated, cluster);
+    var affinityPods = nodes.stream().mapToInt(node -> node.affinityPods().size()).sum();
+    return new Snapshot(List.copyOf(nodes), Collections.unmodifiableMap(ordinals), Map.of(), affinityPods, cluster);
   }
 }

@@ -17,17 +17,17 @@ final class Recommendations {
   /** The upper bound of stabilization windows and policy periods. */
   private static final Duration MEMORY = Duration.ofHours(1);
 
-  private final Map<ObjectKey, Lately> byKey = new ConcurrentHashMap<>();
+  private final Map<ObjectKey, History> byKey = new ConcurrentHashMap<>();
 
-  private record Lately(Deque<Note> requested, Deque<Note> changes) {}
+  private record History(Deque<Note> requested, Deque<Note> changes) {}
 
   private record Note(int number, Instant at) {}
 
-  private Lately of(ObjectKey key, Instant now) {
-    var lately = byKey.computeIfAbsent(key, _ -> new Lately(new ArrayDeque<>(), new ArrayDeque<>()));
-    lately.requested().removeIf(each -> each.at().isBefore(now.minus(MEMORY)));
-    lately.changes().removeIf(each -> each.at().isBefore(now.minus(MEMORY)));
-    return lately;
+  private History of(ObjectKey key, Instant now) {
+    var history = byKey.computeIfAbsent(key, _ -> new History(new ArrayDeque<>(), new ArrayDeque<>()));
+    history.requested().removeIf(each -> each.at().isBefore(now.minus(MEMORY)));
+    history.changes().removeIf(each -> each.at().isBefore(now.minus(MEMORY)));
+    return history;
   }
 
   /** Remembers a recommendation. A new history starts with {@code current}. */

@@ -36,7 +36,7 @@ import java.util.stream.Stream;
  */
 public final class BinderController implements Controller {
   /** The interval at which an unbound claim is checked and reported again. */
-  private static final Duration PATIENCE = Duration.ofMinutes(1);
+  private static final Duration RECHECK = Duration.ofMinutes(1);
 
   private final ApiClient client;
   private final EventRecorder events;
@@ -136,7 +136,7 @@ public final class BinderController implements Controller {
       }
       case ClaimStep.Provision(var provisioner) -> ask(claim, provisioner);
     }
-    return Outcome.checkAgainAfter(PATIENCE);
+    return Outcome.checkAgainAfter(RECHECK);
   }
 
   /** Assigns the default class to a claim created before there was one, and returns whether it did. */

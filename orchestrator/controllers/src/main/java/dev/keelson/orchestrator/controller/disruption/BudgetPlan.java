@@ -31,7 +31,7 @@ final class BudgetPlan {
   }
 
   /** Whether the budget is relative to the replica counts of the pods' owners. */
-  boolean asksForOwners() {
+  boolean needsOwners() {
     return budget.spec().hasMaxUnavailable() || minAvailable().isPercent();
   }
 
@@ -42,10 +42,10 @@ final class BudgetPlan {
   /**
    * Computes the status.
    *
-   * @param wanted the total replicas of the pods' owners; used only if {@link #asksForOwners}
+   * @param wanted the total replicas of the pods' owners; used only if {@link #needsOwners}
    */
   PodDisruptionBudgetStatus status(int wanted) {
-    int expected = asksForOwners() ? wanted : pods.size();
+    int expected = needsOwners() ? wanted : pods.size();
     int desired = desired(expected);
     int healthy = healthy();
     var status = PodDisruptionBudgetStatus.empty()

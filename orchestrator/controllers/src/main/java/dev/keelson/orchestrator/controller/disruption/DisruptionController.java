@@ -65,7 +65,7 @@ public final class DisruptionController implements Controller {
     if (matching.isEmpty()) {
       recordEvent(budget, EventType.NORMAL, "NoPods", "No matching pods found");
     }
-    var sum = plan.asksForOwners() ? owners.of(matching) : new Owners.Sum(0, false, Optional.empty());
+    var sum = plan.needsOwners() ? owners.of(matching) : new Owners.Sum(0, false, Optional.empty());
     if (sum.unknown().isPresent()) {
       return fail(budget, sum.unknown().get());
     }

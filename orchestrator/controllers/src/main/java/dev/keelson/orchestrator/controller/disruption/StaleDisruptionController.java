@@ -20,7 +20,7 @@ import java.util.Optional;
 
 /** Resets the condition DisruptionTarget of a pod that still runs two minutes later. Runs on ControlLoop workers. */
 public final class StaleDisruptionController implements Controller {
-  static final Duration PATIENCE = Duration.ofMinutes(2);
+  static final Duration STALE_AFTER = Duration.ofMinutes(2);
 
   private static final String CONDITION = "DisruptionTarget";
 
@@ -64,7 +64,7 @@ public final class StaleDisruptionController implements Controller {
     if (pod.isEmpty() || since.isEmpty()) {
       return Outcome.SETTLED;
     }
-    var left = Duration.between(clock.instant(), since.get().plus(PATIENCE));
+    var left = Duration.between(clock.instant(), since.get().plus(STALE_AFTER));
     if (left.isPositive()) {
       return Outcome.checkAgainAfter(left);
     }

@@ -27,7 +27,7 @@ public final class EndpointSliceController implements Controller {
   private static final int ENDPOINTS_PER_SLICE_MAX = 100;
 
   /** The fallback delay while the cache lacks this controller's writes. Normally the watch event comes first. */
-  private static final Duration UNHEARD = Duration.ofSeconds(1);
+  private static final Duration CACHE_RECHECK = Duration.ofSeconds(1);
 
   private final Lister<Service> services;
   private final Lister<Pod> pods;
@@ -94,7 +94,7 @@ public final class EndpointSliceController implements Controller {
       return Outcome.SETTLED;
     }
     if (!slices.isUpToDate(key)) {
-      return Outcome.checkAgainAfter(UNHEARD);
+      return Outcome.checkAgainAfter(CACHE_RECHECK);
     }
     write(key, service.get());
     return Outcome.SETTLED;

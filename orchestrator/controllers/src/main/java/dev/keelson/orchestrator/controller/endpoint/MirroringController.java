@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 public final class MirroringController implements Controller {
   private static final String NAME = "endpointslicemirroring-controller.k8s.io";
   private static final int ENDPOINTS_PER_SLICE_MAX = 1_000;
-  private static final Duration UNHEARD = Duration.ofSeconds(1);
+  private static final Duration CACHE_RECHECK = Duration.ofSeconds(1);
 
   private final Lister<Service> services;
   private final Lister<Endpoints> endpoints;
@@ -46,7 +46,7 @@ public final class MirroringController implements Controller {
   @Override
   public Outcome reconcile(ObjectKey key) {
     if (!slices.isUpToDate(key)) {
-      return Outcome.checkAgainAfter(UNHEARD);
+      return Outcome.checkAgainAfter(CACHE_RECHECK);
     }
     var existing = slices.of(key);
     var source = endpoints.get(key).filter(MirrorPlan::isMirrored)

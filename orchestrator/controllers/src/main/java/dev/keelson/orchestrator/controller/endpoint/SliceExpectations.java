@@ -16,13 +16,13 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 final class SliceExpectations {
   /** The time after which a write is no longer awaited. */
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
-  private record Echo(long version, Instant since) {}
+  private record PendingWrite(long version, Instant since) {}
 
   private final Lister<EndpointSlice> slices;
   private final InstantSource clock;
-  private final Map<ObjectKey, Map<ObjectKey, Echo>> byOwner = new ConcurrentHashMap<>();
+  private final Map<ObjectKey, Map<ObjectKey, PendingWrite>> byOwner = new ConcurrentHashMap<>();
 
   SliceExpectations(Lister<EndpointSlice> slices, InstantSource clock) {
     this.slices = slices;
@@ -31,14 +31,14 @@ final class SliceExpectations {
 
   void await(ObjectKey owner, EndpointSlice written) {
     byOwner.computeIfAbsent(owner, _ -> new ConcurrentHashMap<>())
-        .put(ObjectKey.of(written), new Echo(version(written), clock.instant()));
+        .put(ObjectKey.of(written), new PendingWrite(version(written), clock.instant()));
   }
 
   /** Stops waiting for a deleted slice. */
   void forget(ObjectKey owner, ObjectKey slice) {
-    byOwner.computeIfPresent(owner, (_, echoes) -> {
-      echoes.remove(slice);
-      return echoes.isEmpty() ? null : echoes;
+    byOwner.computeIfPresent(owner, (_, pending) -> {
+      pending.remove(slice);
+      return pending.isEmpty() ? null : pending;
     });
   }
 
@@ -48,14 +48,14 @@ final class SliceExpectations {
 
   /** Whether the cache contains everything that was written for this owner. */
   boolean allObserved(ObjectKey owner) {
-    var echoes = byOwner.get(owner);
-    if (echoes == null) {
+    var pending = byOwner.get(owner);
+    if (pending == null) {
       return true;
     }
-    var tooOld = clock.instant().minus(PATIENCE);
-    echoes.entrySet().removeIf(each -> each.getValue().since.isBefore(tooOld)
+    var tooOld = clock.instant().minus(TIMEOUT);
+    pending.entrySet().removeIf(each -> each.getValue().since.isBefore(tooOld)
         || slices.get(each.getKey()).filter(slice -> version(slice) >= each.getValue().version).isPresent());
-    return echoes.isEmpty();
+    return pending.isEmpty();
   }
 
   /** Returns the resourceVersion as a number. It is a revision of one store, so it can be compared. */

@@ -33,10 +33,10 @@ import org.slf4j.LoggerFactory;
 public final class GarbageController implements Controller {
   private static final Logger LOG = LoggerFactory.getLogger(GarbageController.class);
 
-  private static final String DEFINITIONS = "customresourcedefinitions.apiextensions.k8s.io";
+  private static final String CRDS = "customresourcedefinitions.apiextensions.k8s.io";
 
   /** The key that triggers discovery. It cannot collide, because no object has an empty name. */
-  private static final ObjectKey KINDS = new Item(DEFINITIONS, ObjectKey.of("")).key();
+  private static final ObjectKey KINDS = new Item(CRDS, ObjectKey.of("")).key();
 
   /** The delay before discovery, because the API server serves a new CRD a moment after this controller sees it. */
   private static final Duration SERVING = Duration.ofSeconds(1);
@@ -45,7 +45,7 @@ public final class GarbageController implements Controller {
   private static final Duration REDISCOVERY = Duration.ofSeconds(30);
 
   /** As in Kubernetes 1.32, a kind that cannot be listed (its webhook is gone) must not block all collection. */
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static final Duration SYNC_TIMEOUT = Duration.ofSeconds(30);
 
   private final ApiClient client;
   private final EventRecorder events;
@@ -69,7 +69,7 @@ public final class GarbageController implements Controller {
 
   @Override
   public Optional<Duration> syncTimeout() {
-    return Optional.of(PATIENCE);
+    return Optional.of(SYNC_TIMEOUT);
   }
 
   @Override
@@ -110,7 +110,7 @@ public final class GarbageController implements Controller {
     before.ifPresent(sources::off);
     sources.on(type, (old, now) -> {
       concerned(type, old.map(ApiObject::of), now.map(ApiObject::of)).forEach(sources::wake);
-      if (type.toString().equals(DEFINITIONS) && !versions(old).equals(versions(now))) {
+      if (type.toString().equals(CRDS) && !versions(old).equals(versions(now))) {
         sources.wakeAfter(KINDS, SERVING);
       }
     });
@@ -166,7 +166,7 @@ public final class GarbageController implements Controller {
   }
 
   private boolean isOfInterest(ApiObject object) {
-    return object.isDeleting() ? Finalizers.isWaiting(object) : !owners.allSeemWell(object);
+    return object.isDeleting() ? Finalizers.isWaiting(object) : !owners.allExistInCache(object);
   }
 
   private void look(Member item) {

@@ -24,7 +24,7 @@ final class Owners {
   }
 
   /** Whether all owners exist and none is in foreground deletion, according to the cache. */
-  boolean allSeemWell(ApiObject object) {
+  boolean allExistInCache(ApiObject object) {
     return object.metadata().ownerReferences().stream().allMatch(reference ->
         graph.owner(reference, object.namespace()).stream()
             .anyMatch(owner -> !Finalizers.isDeletingDependents(owner.object())));

@@ -41,7 +41,7 @@ final class JobStatusDraft {
     status.setReady(tally.ready() - work.deletedReady());
     status.setTerminating(tally.terminating() + work.deleted());
     settle();
-    writeDown();
+    recordTerminated();
     ending.ifPresent(it -> put(it.announcement(), it));
   }
 
@@ -93,7 +93,7 @@ final class JobStatusDraft {
     uncounted.writeTo(status);
   }
 
-  private void writeDown() {
+  private void recordTerminated() {
     var succeeded = new ArrayList<String>();
     var failed = new ArrayList<String>();
     var indexes = new TreeSet<Integer>();

@@ -21,7 +21,7 @@ public final class NamespaceController implements Controller {
   private static final String FINALIZER = "kubernetes";
 
   /** The delay before deleting content, as in Kubernetes. Until then, an API server may still admit new objects. */
-  private static final Duration HEARSAY = Duration.ofSeconds(5);
+  private static final Duration DELETION_DELAY = Duration.ofSeconds(5);
 
   private final ApiClient client;
   private final Lister<Namespace> namespaces;
@@ -30,7 +30,7 @@ public final class NamespaceController implements Controller {
   private final Duration settling;
 
   public NamespaceController(ControllerContext context) {
-    this(context, HEARSAY);
+    this(context, DELETION_DELAY);
   }
 
   NamespaceController(ControllerContext context, Duration settling) {

@@ -48,7 +48,7 @@ final class Heartbeats {
     counting.lock();
     try {
       if (!isRecent(now)) {
-        forgiveOwnAbsence(now);
+        restartGraceAfterPause(now);
         zones = ZoneStates.count(nodes.all(), node -> !isSilent(node, now) && node.status().isTrue("Ready"), now);
       }
       return zones;
@@ -62,7 +62,7 @@ final class Heartbeats {
   }
 
   /** Restarts all grace periods if this process was paused for long, because it could not receive heartbeats then. */
-  private void forgiveOwnAbsence(Instant now) {
+  private void restartGraceAfterPause(Instant now) {
     if (now.isAfter(zones.at().plus(Limits.MONITOR_GRACE.dividedBy(2)))) {
       byNode.replaceAll((_, last) -> new Heartbeat(last.reported(), last.renewed(), now));
     }

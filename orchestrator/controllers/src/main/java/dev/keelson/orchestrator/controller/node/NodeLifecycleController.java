@@ -108,7 +108,7 @@ public final class NodeLifecycleController implements Controller {
     if (zones.areAllDisrupted()) {
       return Eviction.STOP;
     }
-    return !NodeTaintPlan.isEvicting(node) && pace.mayEvict(node, zones, now) ? Eviction.BEGIN : Eviction.GO_ON;
+    return !NodeTaintPlan.isEvicting(node) && pace.mayEvict(node, zones, now) ? Eviction.BEGIN : Eviction.CONTINUE;
   }
 
   /** Adds the deprecated beta.kubernetes.io labels, which workloads still select. */

@@ -35,7 +35,7 @@ final class NodeTaintPlan {
     /** Adds the NoExecute taint. */
     BEGIN,
     /** Keeps an existing NoExecute taint, but adds none. */
-    GO_ON,
+    CONTINUE,
     /** Removes the NoExecute taint. */
     STOP
   }
@@ -57,7 +57,7 @@ final class NodeTaintPlan {
     var evicting = evicting(node);
     boolean allowed = switch (eviction) {
       case BEGIN -> true;
-      case GO_ON -> isEvicting(node);
+      case CONTINUE -> isEvicting(node);
       case STOP -> false;
     };
     if (!evicting.isEmpty() && allowed) {

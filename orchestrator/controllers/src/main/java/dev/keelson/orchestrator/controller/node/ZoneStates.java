@@ -18,7 +18,7 @@ import java.util.function.Predicate;
 record ZoneStates(Map<String, Zone> byName, Instant at) {
   private static final String EXCLUDED = "node.kubernetes.io/exclude-disruption";
 
-  enum Health { WELL, PARTLY_DISRUPTED, DISRUPTED }
+  enum Health { HEALTHY, PARTLY_DISRUPTED, DISRUPTED }
 
   record Zone(Health health, int nodes) {}
 
@@ -55,7 +55,7 @@ record ZoneStates(Map<String, Zone> byName, Instant at) {
       return Health.DISRUPTED;
     }
     boolean many = unready > 2 && (double) unready / (ready + unready) >= Limits.UNHEALTHY_SHARE;
-    return many ? Health.PARTLY_DISRUPTED : Health.WELL;
+    return many ? Health.PARTLY_DISRUPTED : Health.HEALTHY;
   }
 
   /** Whether no node of the whole cluster reports: then the problem is on our side. */
@@ -68,9 +68,9 @@ record ZoneStates(Map<String, Zone> byName, Instant at) {
     if (areAllDisrupted()) {
       return Optional.empty();
     }
-    var zone = byName.getOrDefault(name, new Zone(Health.WELL, 0));
+    var zone = byName.getOrDefault(name, new Zone(Health.HEALTHY, 0));
     return switch (zone.health) {
-      case WELL, DISRUPTED -> Optional.of(Limits.EVICTION_INTERVAL);
+      case HEALTHY, DISRUPTED -> Optional.of(Limits.EVICTION_INTERVAL);
       case PARTLY_DISRUPTED -> zone.nodes > Limits.LARGE_ZONE_NODES
           ? Optional.of(Limits.SLOW_EVICTION_INTERVAL) : Optional.empty();
     };

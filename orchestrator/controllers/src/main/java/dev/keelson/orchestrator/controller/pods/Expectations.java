@@ -22,9 +22,9 @@ import java.util.concurrent.ConcurrentHashMap;
  * {@link #seen}. An owner has at most the writes of one reconciliation pending.
  */
 public final class Expectations {
-  private static final Duration PATIENCE = Duration.ofMinutes(5);
+  private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
-  private final Map<ObjectKey, Book> books = new ConcurrentHashMap<>();
+  private final Map<ObjectKey, Pending> byOwner = new ConcurrentHashMap<>();
   private final Lister<?> children;
   private final InstantSource clock;
 
@@ -35,7 +35,7 @@ public final class Expectations {
 
   private enum Kind { CREATED, CHANGED, DELETED }
 
-  private record Order(Kind kind, ObjectKey child, String uid, long version, Instant at) {
+  private record Write(Kind kind, ObjectKey child, String uid, long version, Instant at) {
     boolean isFulfilled(Optional<? extends ApiObject> cached) {
       var same = cached.filter(object -> object.uid().equals(uid));
       return switch (kind) {
@@ -53,77 +53,77 @@ public final class Expectations {
    * @param seen uids from the informer since the last query, because the informer may be faster than the response to a
    *     create
    */
-  private record Book(Map<String, Order> open, Set<String> seen) {
-    Book() {
+  private record Pending(Map<String, Write> open, Set<String> seen) {
+    Pending() {
       this(new ConcurrentHashMap<>(), ConcurrentHashMap.newKeySet());
     }
 
-    void add(Order order) {
-      open.put(order.uid(), order);
-      if (order.kind() == Kind.CREATED && seen.contains(order.uid())) {
-        open.remove(order.uid());
+    void add(Write write) {
+      open.put(write.uid(), write);
+      if (write.kind() == Kind.CREATED && seen.contains(write.uid())) {
+        open.remove(write.uid());
       }
     }
 
     void see(String uid) {
       seen.add(uid);
-      open.computeIfPresent(uid, (_, order) -> order.kind() == Kind.CREATED ? null : order);
+      open.computeIfPresent(uid, (_, write) -> write.kind() == Kind.CREATED ? null : write);
     }
   }
 
   /** Expects a created child to appear in the cache. */
   public void created(ObjectKey owner, ApiObject child) {
-    order(owner, child, Kind.CREATED);
+    expect(owner, child, Kind.CREATED);
   }
 
   /** Expects the cache to reach this version of the child. */
   public void changed(ObjectKey owner, ApiObject child) {
-    order(owner, child, Kind.CHANGED);
+    expect(owner, child, Kind.CHANGED);
   }
 
   /** Expects the cache to show the child as terminating or gone. */
   public void deleted(ObjectKey owner, ApiObject child) {
-    order(owner, child, Kind.DELETED);
+    expect(owner, child, Kind.DELETED);
   }
 
-  private void order(ObjectKey owner, ApiObject child, Kind kind) {
-    book(owner).add(new Order(kind, ObjectKey.of(child), child.uid(), versionOf(child), clock.instant()));
+  private void expect(ObjectKey owner, ApiObject child, Kind kind) {
+    pending(owner).add(new Write(kind, ObjectKey.of(child), child.uid(), versionOf(child), clock.instant()));
   }
 
   /** Fulfils an expected creation, even if the child is deleted later. Call it for each added or changed child. */
   public void seen(ObjectKey owner, ApiObject child) {
-    var book = books.get(owner);
-    if (book != null) {
-      book.see(child.uid());
+    var pending = byOwner.get(owner);
+    if (pending != null) {
+      pending.see(child.uid());
     }
   }
 
   /** Whether the cache shows all of the owner's writes. Called at the start of each pass. */
   public boolean areMet(ObjectKey owner) {
-    var book = book(owner);
-    book.seen().clear();
-    var tooOld = clock.instant().minus(PATIENCE);
-    book.open().values().removeIf(order ->
-        order.at().isBefore(tooOld) || order.isFulfilled(children.get(order.child())));
-    return book.open().isEmpty();
+    var pending = pending(owner);
+    pending.seen().clear();
+    var tooOld = clock.instant().minus(TIMEOUT);
+    pending.open().values().removeIf(write ->
+        write.at().isBefore(tooOld) || write.isFulfilled(children.get(write.child())));
+    return pending.open().isEmpty();
   }
 
   /** Returns the time until all unmet expectations expire. */
   public Duration timeLeft(ObjectKey owner) {
-    return book(owner).open().values().stream()
-        .map(order -> Duration.between(clock.instant(), order.at().plus(PATIENCE)))
+    return pending(owner).open().values().stream()
+        .map(write -> Duration.between(clock.instant(), write.at().plus(TIMEOUT)))
         .filter(Duration::isPositive)
         .max(Duration::compareTo)
         .orElse(Duration.ZERO);
   }
 
-  private Book book(ObjectKey owner) {
-    return books.computeIfAbsent(owner, _ -> new Book());
+  private Pending pending(ObjectKey owner) {
+    return byOwner.computeIfAbsent(owner, _ -> new Pending());
   }
 
   /** Drops the expectations of a deleted owner. */
   public void forget(ObjectKey owner) {
-    books.remove(owner);
+    byOwner.remove(owner);
   }
 
   /** Returns the resourceVersion as a number, which may be compared (KEP-5504). */

@@ -26,12 +26,12 @@ import java.util.stream.Stream;
 /** The controller of ReplicaSets, or of ReplicationControllers. Runs on ControlLoop workers. */
 public final class ReplicaController implements Controller {
   /** The delay before reconciling a set, per pod: a hundred times the cost of examining a pod. */
-  private static final long REST_MILLIS_PER_POD = 1;
+  private static final long DELAY_MILLIS_PER_POD = 1;
 
   /** The factor on that delay after a mere update of a pod, which mostly affects only the status. */
-  private static final int RESTS_AFTER_UPDATE = 3;
+  private static final int UPDATE_DELAY_FACTOR = 3;
 
-  private static final int RESTING_PODS_MAX = 1_000;
+  private static final int DELAY_PODS_MAX = 1_000;
 
   private final ReplicaKind kind;
   private final ControllerContext context;
@@ -63,22 +63,22 @@ public final class ReplicaController implements Controller {
   @Override
   public void watch(Sources sources) {
     sources.on(kind.type(), (before, after) -> after.or(() -> before).map(ObjectKey::of).ifPresent(key -> {
-      if (before.isPresent() && after.filter(owner -> isEcho(before.get(), owner)).isPresent()) {
-        sources.wakeAfter(key, gathering.delay(key, rest(key, RESTS_AFTER_UPDATE)));
+      if (before.isPresent() && after.filter(owner -> isStatusOnly(before.get(), owner)).isPresent()) {
+        sources.wakeAfter(key, gathering.delay(key, delay(key, UPDATE_DELAY_FACTOR)));
       } else {
         sources.wake(key);
       }
     }));
     sources.on(Pod.TYPE, (before, after) -> {
-      int rests = before.isPresent() && after.filter(Pods::isActive).isPresent() ? RESTS_AFTER_UPDATE : 1;
+      int factor = before.isPresent() && after.filter(Pods::isActive).isPresent() ? UPDATE_DELAY_FACTOR : 1;
       // The new version names the same controller, unless the references have changed.
       before.filter(old -> after.filter(pod -> hasSameController(old, pod)).isEmpty())
-          .ifPresent(old -> ownersOf(old).forEach(key ->
-              sources.wakeAfter(key, Pods.isActive(old) ? rest(key, rests) : gathering.delay(key, rest(key, rests)))));
+          .ifPresent(old -> ownersOf(old).forEach(key -> sources.wakeAfter(key,
+              Pods.isActive(old) ? delay(key, factor) : gathering.delay(key, delay(key, factor)))));
       // Only the loss of a pod is urgent; other changes mostly concern the status.
       boolean lost = before.filter(Pods::isActive).isPresent() && after.filter(Pods::isActive).isEmpty();
       after.ifPresent(pod -> ownersOf(pod).forEach(key ->
-          sources.wakeAfter(key, lost ? rest(key, rests) : gathering.delay(key, rest(key, rests)))));
+          sources.wakeAfter(key, lost ? delay(key, factor) : gathering.delay(key, delay(key, factor)))));
     });
   }
 
@@ -91,7 +91,7 @@ public final class ReplicaController implements Controller {
    * Whether only the status of a set with all its pods has changed. Reconciling again at once would find more pods
    * ready, and write the status again, for as long as the rollout lasts.
    */
-  private static boolean isEcho(ReplicaSet before, ReplicaSet after) {
+  private static boolean isStatusOnly(ReplicaSet before, ReplicaSet after) {
     return before.metadata().generation() == after.metadata().generation()
         && after.status().observedGeneration() == after.metadata().generation()
         && after.status().replicas() == ReplicaStatus.wanted(after)
@@ -99,9 +99,9 @@ public final class ReplicaController implements Controller {
   }
 
   /** Returns a delay proportional to the set's size, so that one status update covers several pods. */
-  private Duration rest(ObjectKey key, int times) {
+  private Duration delay(ObjectKey key, int factor) {
     int pods = owners.get(key).map(ReplicaStatus::wanted).orElse(0);
-    return Duration.ofMillis(REST_MILLIS_PER_POD * times * Math.min(pods, RESTING_PODS_MAX));
+    return Duration.ofMillis(DELAY_MILLIS_PER_POD * factor * Math.min(pods, DELAY_PODS_MAX));
   }
 
   /** The pod's controller, or without one the owners that may adopt it. */

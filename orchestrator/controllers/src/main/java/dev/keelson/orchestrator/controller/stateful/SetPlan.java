@@ -107,7 +107,7 @@ final class SetPlan {
     if (pod.isPending()) {
       actions.add(new Action.EnsureClaims(pod, ordinal));
     }
-    if (!pod.knowsItself()) {
+    if (!pod.hasNameLabel()) {
       actions.add(new Action.Relabel(pod));
     }
     if (!set.spec().volumeClaimTemplates().isEmpty()) {

@@ -65,7 +65,7 @@ record SetPod(Pod object) {
   }
 
   /** Whether the pod's pod-name label is correct. */
-  boolean knowsItself() {
+  boolean hasNameLabel() {
     return object.label(NAME).equals(name());
   }
 }

@@ -70,10 +70,10 @@ class NodePlansTest {
 
   @Test
   void pods_are_sent_away_only_when_that_is_allowed() {
-    assertEquals("unreachable:NoSchedule", taints(ready("Unknown"), Eviction.GO_ON));
+    assertEquals("unreachable:NoSchedule", taints(ready("Unknown"), Eviction.CONTINUE));
     var evicting = node("{type: Ready, status: Unknown}",
         "taints: [{key: node.kubernetes.io/not-ready, effect: NoExecute, timeAdded: '2026-01-01T11:00:00Z'}]");
-    assertEquals("unreachable:NoSchedule unreachable:NoExecute", taints(evicting, Eviction.GO_ON));
+    assertEquals("unreachable:NoSchedule unreachable:NoExecute", taints(evicting, Eviction.CONTINUE));
     assertEquals("unreachable:NoSchedule", taints(evicting, Eviction.STOP));
   }
 
@@ -119,8 +119,8 @@ class NodePlansTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"0, 1, DISRUPTED", "5, 0, WELL", "1, 2, WELL", "2, 3, PARTLY_DISRUPTED", "3, 3, WELL",
-      "0, 0, WELL", "45, 55, PARTLY_DISRUPTED", "46, 54, WELL"})
+  @CsvSource({"0, 1, DISRUPTED", "5, 0, HEALTHY", "1, 2, HEALTHY", "2, 3, PARTLY_DISRUPTED", "3, 3, HEALTHY",
+      "0, 0, HEALTHY", "45, 55, PARTLY_DISRUPTED", "46, 54, HEALTHY"})
   void a_zone_fares_as_its_nodes_do(int ready, int unready, Health health) {
     assertEquals(health, ZoneStates.health(ready, unready));
   }

@@ -21,19 +21,19 @@ import java.util.stream.Collectors;
  * @param only the candidate nodes; empty if all nodes are candidates
  */
 public record Feasibility(
-    List<Question> questions, Optional<Rejection> refusal, Optional<Set<String>> only, Rejection outside) {
-  private record Question(Filter filter, Check check) {}
+    List<FilterCheck> checks, Optional<Rejection> refusal, Optional<Set<String>> only, Rejection outside) {
+  private record FilterCheck(Filter filter, Check check) {}
 
   public static Feasibility of(List<Filter> filters, PodInfo pod, Snapshot snapshot) {
-    var questions = new ArrayList<Question>();
+    var checks = new ArrayList<FilterCheck>();
     var narrowing = new ArrayList<Filter>();
     var only = Optional.<Set<String>>empty();
     for (var filter : filters) {
       switch (filter.prepare(pod, snapshot)) {
-        case Preparation.Content _ -> { }
-        case Preparation.Ask(var check) -> questions.add(new Question(filter, check));
-        case Preparation.AskOnly(var nodes, var check) -> {
-          questions.add(new Question(filter, check));
+        case Preparation.Skip _ -> { }
+        case Preparation.PerNode(var check) -> checks.add(new FilterCheck(filter, check));
+        case Preparation.OnlyNodes(var nodes, var check) -> {
+          checks.add(new FilterCheck(filter, check));
           narrowing.add(filter);
           only = Optional.of(both(only, nodes));
         }
@@ -43,7 +43,7 @@ public record Feasibility(
         }
       }
     }
-    return new Feasibility(questions, Optional.empty(), only, outside(narrowing));
+    return new Feasibility(checks, Optional.empty(), only, outside(narrowing));
   }
 
   private static Set<String> both(Optional<Set<String>> some, Set<String> others) {
@@ -65,10 +65,10 @@ public record Feasibility(
     if (only.isPresent() && !only.get().contains(node.name())) {
       return Optional.of(outside);
     }
-    for (var question : questions) {
-      var objection = question.check().objection(node);
+    for (var each : checks) {
+      var objection = each.check().objection(node);
       if (objection.isPresent()) {
-        return Optional.of(new Rejection(List.of(question.filter()), objection.get()));
+        return Optional.of(new Rejection(List.of(each.filter()), objection.get()));
       }
     }
     return Optional.empty();
@@ -76,8 +76,8 @@ public record Feasibility(
 
   /** Returns the filters adjusted for a change in one node's pods. */
   public Feasibility after(NodeInfo before, NodeInfo after) {
-    return new Feasibility(questions.stream()
-        .map(question -> new Question(question.filter(), question.check().after(before, after))).toList(),
+    return new Feasibility(checks.stream()
+        .map(each -> new FilterCheck(each.filter(), each.check().after(before, after))).toList(),
         refusal, only, outside);
   }
 
@@ -106,6 +106,6 @@ public record Feasibility(
 
   /** The first {@link Check#detail} for the node. */
   public Optional<String> detail(NodeInfo node) {
-    return questions.stream().flatMap(question -> question.check().detail(node).stream()).findFirst();
+    return checks.stream().flatMap(each -> each.check().detail(node).stream()).findFirst();
   }
 }

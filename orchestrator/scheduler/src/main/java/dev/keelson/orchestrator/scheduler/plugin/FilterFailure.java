@@ -21,7 +21,7 @@ public record FilterFailure(List<String> reasons, boolean unresolvable, boolean 
     return new FilterFailure(List.of(reason), true, true);
   }
 
-  public static FilterFailure passing(String reason) {
+  public static FilterFailure resolvable(String reason) {
     return new FilterFailure(List.of(reason), false);
   }
 

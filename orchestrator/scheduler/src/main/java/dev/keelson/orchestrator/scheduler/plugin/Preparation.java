@@ -5,14 +5,14 @@ import java.util.Set;
 /** The result of a filter for a pod before it checks any node. */
 public sealed interface Preparation {
   /** The filter accepts every node for this pod. */
-  record Content() implements Preparation {}
+  record Skip() implements Preparation {}
 
   /** Each node must be checked. */
-  record Ask(Check check) implements Preparation {}
+  record PerNode(Check check) implements Preparation {}
 
   /** Only the nodes with these names are candidates, and each must be checked. */
-  record AskOnly(Set<String> nodes, Check check) implements Preparation {
-    public AskOnly {
+  record OnlyNodes(Set<String> nodes, Check check) implements Preparation {
+    public OnlyNodes {
       nodes = Set.copyOf(nodes);
     }
   }

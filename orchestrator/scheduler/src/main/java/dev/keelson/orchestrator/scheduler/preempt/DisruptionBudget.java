@@ -7,15 +7,15 @@ import java.util.Set;
 /**
  * A disruption budget: how many of the selected pods may be evicted.
  *
- * @param goingAlready the names of the pods in {@code status.disruptedPods}, which are already deducted
+ * @param disruptedPods the names of the pods in {@code status.disruptedPods}, which are already deducted
  */
-public record DisruptionBudget(String namespace, LabelSelector selector, int allowed, Set<String> goingAlready) {
+public record DisruptionBudget(String namespace, LabelSelector selector, int allowed, Set<String> disruptedPods) {
   public DisruptionBudget {
-    goingAlready = Set.copyOf(goingAlready);
+    disruptedPods = Set.copyOf(disruptedPods);
   }
 
   boolean concerns(PodInfo pod) {
     return pod.id().namespace().equals(namespace) && !pod.id().labels().isEmpty() && !selector.isEverything()
-        && selector.matches(pod.id().labels()) && !goingAlready.contains(pod.id().name());
+        && selector.matches(pod.id().labels()) && !disruptedPods.contains(pod.id().name());
   }
 }

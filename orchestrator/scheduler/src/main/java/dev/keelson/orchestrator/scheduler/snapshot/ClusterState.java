@@ -36,7 +36,7 @@ public final class ClusterState {
   /** Each node's index in {@code rows}; null after nodes were added, removed or moved to another zone. */
   private @Nullable Map<String, Integer> ordinals;
   private List<NodeInfo> rows = new ArrayList<>();
-  private int opinionatedPods;
+  private int affinityPodCount;
 
   /** Adds or updates a node, and returns its previous version. */
   public Optional<NodeFacts> put(NodeFacts node) {
@@ -60,7 +60,7 @@ public final class ClusterState {
       row = row.plus(pod);
     }
     orphans.remove(node.name());
-    opinionatedPods += row.opinionated().size();
+    affinityPodCount += row.affinityPods().size();
     return row;
   }
 
@@ -68,7 +68,7 @@ public final class ClusterState {
     var gone = nodes.remove(name);
     if (gone != null) {
       gone.pods().forEach(pod -> replaceNode(name, pod, true));
-      opinionatedPods -= gone.opinionated().size();
+      affinityPodCount -= gone.affinityPods().size();
       ordinals = null;
     }
   }
@@ -138,7 +138,7 @@ public final class ClusterState {
     if (places == null) {
       places = arrange();
     }
-    return new Snapshot(List.copyOf(rows), places, nominations.byNode(), opinionatedPods, clusterObjects);
+    return new Snapshot(List.copyOf(rows), places, nominations.byNode(), affinityPodCount, clusterObjects);
   }
 
   private Map<String, Integer> arrange() {
@@ -166,7 +166,7 @@ public final class ClusterState {
     var row = nodes.get(name);
     if (row != null) {
       var next = more ? row.plus(pod) : row.minus(pod);
-      opinionatedPods += next.opinionated().size() - row.opinionated().size();
+      affinityPodCount += next.affinityPods().size() - row.affinityPods().size();
       replace(next);
     } else if (more) {
       orphans.computeIfAbsent(name, _ -> new HashMap<>()).put(pod.uid(), pod);

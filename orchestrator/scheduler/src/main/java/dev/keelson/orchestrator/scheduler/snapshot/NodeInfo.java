@@ -11,12 +11,12 @@ import java.util.function.Predicate;
  * A node with its pods and the sums of their requests. Immutable; adding or removing a pod creates a new one.
  *
  * @param requested the sum of the pods' requests
- * @param reckoned the same sum for scoring, with defaults for missing requests
- * @param opinionated the pods with pod affinity or anti-affinity terms
+ * @param scoring the same sum for scoring, with defaults for missing requests
+ * @param affinityPods the pods with pod affinity or anti-affinity terms
  * @param tallies a cache of selector matches among these pods
  */
-public record NodeInfo(NodeFacts facts, List<PodInfo> pods, Resources requested, Resources reckoned,
-    List<HostPort> ports, List<PodInfo> opinionated, Tallies tallies) {
+public record NodeInfo(NodeFacts facts, List<PodInfo> pods, Resources requested, Resources scoring,
+    List<HostPort> ports, List<PodInfo> affinityPods, Tallies tallies) {
   public static NodeInfo empty(NodeFacts facts) {
     return new NodeInfo(facts, List.of(), Resources.NONE, Resources.NONE, List.of(), List.of(), new Tallies());
   }
@@ -26,14 +26,14 @@ public record NodeInfo(NodeFacts facts, List<PodInfo> pods, Resources requested,
   }
 
   NodeInfo with(NodeFacts newFacts) {
-    return new NodeInfo(newFacts, pods, requested, reckoned, ports, opinionated, tallies);
+    return new NodeInfo(newFacts, pods, requested, scoring, ports, affinityPods, tallies);
   }
 
   public NodeInfo plus(PodInfo pod) {
     var demand = pod.demand();
-    return new NodeInfo(facts, plus(pods, pod), requested.plus(demand.requests()), reckoned.plus(demand.reckoned()),
+    return new NodeInfo(facts, plus(pods, pod), requested.plus(demand.requests()), scoring.plus(demand.scoring()),
         demand.ports().isEmpty() ? ports : plusAll(ports, demand.ports()),
-        pod.constraints().pods().isNothing() ? opinionated : plus(opinionated, pod), new Tallies());
+        pod.constraints().pods().isNothing() ? affinityPods : plus(affinityPods, pod), new Tallies());
   }
 
   /** Returns the node without the pod of this UID. */
@@ -46,8 +46,8 @@ public record NodeInfo(NodeFacts facts, List<PodInfo> pods, Resources requested,
     var demand = pods.get(index).demand();
     Predicate<PodInfo> stays = other -> !other.uid().equals(pod.uid());
     return new NodeInfo(facts, pods.stream().filter(stays).toList(), requested.minus(demand.requests()),
-        reckoned.minus(demand.reckoned()), demand.ports().isEmpty() ? ports : without(ports, demand.ports()),
-        opinionated.stream().filter(stays).toList(), new Tallies());
+        scoring.minus(demand.scoring()), demand.ports().isEmpty() ? ports : without(ports, demand.ports()),
+        affinityPods.stream().filter(stays).toList(), new Tallies());
   }
 
   /**
@@ -67,7 +67,7 @@ public record NodeInfo(NodeFacts facts, List<PodInfo> pods, Resources requested,
     }
     var now = new ArrayList<>(pods);
     now.set(index, pod);
-    return Optional.of(new NodeInfo(facts, List.copyOf(now), requested, reckoned, ports, opinionated, tallies));
+    return Optional.of(new NodeInfo(facts, List.copyOf(now), requested, scoring, ports, affinityPods, tallies));
   }
 
   private int indexOf(PodInfo pod) {

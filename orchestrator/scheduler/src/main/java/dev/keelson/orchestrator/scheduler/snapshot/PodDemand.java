@@ -7,7 +7,7 @@ import java.util.List;
  * The resources that a pod needs on its node.
  *
  * @param requests the pod's effective requests
- * @param reckoned the requests for scoring, with small defaults for containers that request no CPU or memory
+ * @param scoring the requests for scoring, with small defaults for containers that request no CPU or memory
  * @param images the containers' images, with tags
  * @param claims the PersistentVolumeClaims that the pod mounts
  * @param disks the disks that it mounts without a claim
@@ -16,7 +16,7 @@ import java.util.List;
  * @param devices its distinct ResourceClaims
  */
 public record PodDemand(
-    Resources requests, Resources reckoned, List<HostPort> ports, List<String> images, List<VolumeClaim> claims,
+    Resources requests, Resources scoring, List<HostPort> ports, List<String> images, List<VolumeClaim> claims,
     List<Disk> disks, List<VolumeFacts.Attachment> attachments, List<String> features, List<DeviceClaim> devices,
     ExtendedRequests extended) {
   /**
@@ -47,7 +47,7 @@ public record PodDemand(
   }
 
   /** Whether the disks of the two pods conflict on one node. */
-  public boolean disturbs(PodDemand other) {
+  public boolean hasDiskConflict(PodDemand other) {
     return disks.stream().anyMatch(disk -> other.disks.stream().anyMatch(disk::conflictsWith));
   }
 }

@@ -10,10 +10,10 @@ import java.util.Optional;
  * @param nodes the nodes, alternating between zones
  * @param ordinals each node's index in {@code nodes}, by name
  * @param nominated the nominated pods, by node
- * @param opinionatedPods the number of pods on the nodes that have pod affinity or anti-affinity terms
+ * @param affinityPodCount the number of pods on the nodes that have pod affinity or anti-affinity terms
  */
 public record Snapshot(List<NodeInfo> nodes, Map<String, Integer> ordinals, Map<String, List<PodInfo>> nominated,
-    int opinionatedPods, ClusterObjects cluster) {
+    int affinityPodCount, ClusterObjects cluster) {
   public int size() {
     return nodes.size();
   }

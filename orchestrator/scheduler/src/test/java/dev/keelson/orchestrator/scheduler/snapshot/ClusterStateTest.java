@@ -142,7 +142,7 @@ final class ClusterStateTest {
           node.requested().milliCpu());
       assertEquals(there.stream().mapToInt(pod -> pod.demand().ports().size()).sum(), node.ports().size());
     }
-    assertEquals(snapshot.nodes().stream().mapToInt(node -> node.opinionated().size()).sum(),
-        snapshot.opinionatedPods());
+    assertEquals(snapshot.nodes().stream().mapToInt(node -> node.affinityPods().size()).sum(),
+        snapshot.affinityPodCount());
   }
 }

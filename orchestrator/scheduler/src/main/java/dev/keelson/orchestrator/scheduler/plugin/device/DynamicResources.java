@@ -39,11 +39,11 @@ public record DynamicResources(Duration filterTimeout, Duration bindingTimeout) 
   public Preparation prepare(PodInfo pod, Snapshot snapshot) {
     var objects = concerns(pod) ? snapshot.cluster().devices().orElse(null) : null;
     if (objects == null || (pod.demand().devices().isEmpty() && ExtendedClaim.classes(pod, objects).isEmpty())) {
-      return new Preparation.Content();
+      return new Preparation.Skip();
     }
     try {
       var claims = PodClaims.byNode(pod, objects, filterTimeout);
-      return new Preparation.Ask(node -> objection(claims, node.facts()).map(FilterFailure::unresolvable));
+      return new Preparation.PerNode(node -> objection(claims, node.facts()).map(FilterFailure::unresolvable));
     } catch (Unallocatable waits) {
       return new Preparation.Refuse(waits.reason());
     }

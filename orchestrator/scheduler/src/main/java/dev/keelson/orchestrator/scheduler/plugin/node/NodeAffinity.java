@@ -42,11 +42,11 @@ public final class NodeAffinity implements Filter, Score {
   public Preparation prepare(PodInfo pod, Snapshot snapshot) {
     var constraints = pod.constraints().nodes();
     if (constraints.requiresNothing() && added.requiresNothing()) {
-      return new Preparation.Content();
+      return new Preparation.Skip();
     }
     Check check = node -> objection(constraints, node.facts());
-    return names(constraints).<Preparation>map(names -> new Preparation.AskOnly(names, check))
-        .orElseGet(() -> new Preparation.Ask(check));
+    return names(constraints).<Preparation>map(names -> new Preparation.OnlyNodes(names, check))
+        .orElseGet(() -> new Preparation.PerNode(check));
   }
 
   private Optional<FilterFailure> objection(NodeAffinityTerms constraints, NodeFacts node) {

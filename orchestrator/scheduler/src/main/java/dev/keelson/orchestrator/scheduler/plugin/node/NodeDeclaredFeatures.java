@@ -19,8 +19,8 @@ public final class NodeDeclaredFeatures implements Filter {
   @Override
   public Preparation prepare(PodInfo pod, Snapshot snapshot) {
     return pod.demand().features().isEmpty()
-        ? new Preparation.Content()
-        : new Preparation.Ask(node -> objection(pod, node.facts()));
+        ? new Preparation.Skip()
+        : new Preparation.PerNode(node -> objection(pod, node.facts()));
   }
 
   @Override

@@ -22,8 +22,8 @@ public final class NodeName implements Filter {
   public Preparation prepare(PodInfo pod, Snapshot snapshot) {
     var wanted = pod.placement().node();
     return wanted.isEmpty()
-        ? new Preparation.Content()
-        : new Preparation.Ask(node -> node.name().equals(wanted) ? Optional.empty() : OTHER);
+        ? new Preparation.Skip()
+        : new Preparation.PerNode(node -> node.name().equals(wanted) ? Optional.empty() : OTHER);
   }
 
   @Override

@@ -13,7 +13,7 @@ import java.util.Optional;
 /** Rejects nodes where another pod uses one of the pod's host ports. */
 public final class NodePorts implements Filter {
   private static final Optional<FilterFailure> TAKEN =
-      Optional.of(FilterFailure.passing("node(s) didn't have free ports for the requested pod ports"));
+      Optional.of(FilterFailure.resolvable("node(s) didn't have free ports for the requested pod ports"));
 
   @Override
   public String name() {
@@ -24,8 +24,8 @@ public final class NodePorts implements Filter {
   public Preparation prepare(PodInfo pod, Snapshot snapshot) {
     var wanted = pod.demand().ports();
     return wanted.isEmpty()
-        ? new Preparation.Content()
-        : new Preparation.Ask(node -> conflict(wanted, node.ports()) ? TAKEN : Optional.empty());
+        ? new Preparation.Skip()
+        : new Preparation.PerNode(node -> conflict(wanted, node.ports()) ? TAKEN : Optional.empty());
   }
 
   private static boolean conflict(List<HostPort> wanted, List<HostPort> taken) {

@@ -25,8 +25,8 @@ public final class NodeUnschedulable implements Filter {
   @Override
   public Preparation prepare(PodInfo pod, Snapshot snapshot) {
     return CORDON.isToleratedBy(pod.constraints().tolerations())
-        ? new Preparation.Content()
-        : new Preparation.Ask(node -> node.facts().unschedulable() ? CORDONED : Optional.empty());
+        ? new Preparation.Skip()
+        : new Preparation.PerNode(node -> node.facts().unschedulable() ? CORDONED : Optional.empty());
   }
 
   @Override

@@ -23,7 +23,7 @@ public final class TaintToleration implements Filter, Score {
 
   @Override
   public Preparation prepare(PodInfo pod, Snapshot snapshot) {
-    return new Preparation.Ask(node -> objection(pod, node.facts()));
+    return new Preparation.PerNode(node -> objection(pod, node.facts()));
   }
 
   private static Optional<FilterFailure> objection(PodInfo pod, NodeFacts node) {

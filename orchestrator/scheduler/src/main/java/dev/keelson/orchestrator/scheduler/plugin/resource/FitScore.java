@@ -70,12 +70,12 @@ public sealed interface FitScore {
     for (var resource : resources()) {
       var name = resource.name();
       var all = node.facts().allocatable().amount(name);
-      var asked = demand.reckoned().amount(name);
+      var asked = demand.scoring().amount(name);
       if (all == 0 || (asked == 0 && name.indexOf('/') >= 0)) {
         // Skip resources that the node lacks, and extended ones that the pod does not request.
         continue;
       }
-      var score = of(node.reckoned().amount(name) + asked, all);
+      var score = of(node.scoring().amount(name) + asked, all);
       if (!isShaped() || score > 0) {
         sum += score * resource.weight();
         weights += resource.weight();

@@ -40,7 +40,7 @@ public final class NodeResourcesFit implements Filter, Score {
     var requests = pod.demand().requests();
     var ofClasses = requests.extended().isEmpty() ? Set.<String>of() : snapshot.cluster().devices()
         .map(objects -> ClassResources.among(requests.extended().keySet(), objects).keySet()).orElse(Set.of());
-    return new Preparation.Ask(node -> objection(requests, node, ofClasses));
+    return new Preparation.PerNode(node -> objection(requests, node, ofClasses));
   }
 
   /** @param ofClasses the resources that a ResourceClaim provides on a node that has none of them */

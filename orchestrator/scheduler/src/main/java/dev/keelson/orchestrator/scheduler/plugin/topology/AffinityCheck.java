@@ -20,9 +20,9 @@ record AffinityCheck(PodInfo pod, TermMatches matches, TopologyCounts wanted, To
   private static final Optional<FilterFailure> NOT_NEAR =
       Optional.of(FilterFailure.unresolvable("node(s) didn't match pod affinity rules"));
   private static final Optional<FilterFailure> TOO_NEAR =
-      Optional.of(FilterFailure.passing("node(s) didn't match pod anti-affinity rules"));
+      Optional.of(FilterFailure.resolvable("node(s) didn't match pod anti-affinity rules"));
   private static final Optional<FilterFailure> AVERSE =
-      Optional.of(FilterFailure.passing("node(s) didn't satisfy existing pods anti-affinity rules"));
+      Optional.of(FilterFailure.resolvable("node(s) didn't satisfy existing pods anti-affinity rules"));
 
   static AffinityCheck of(PodInfo pod, Snapshot snapshot) {
     var check = new AffinityCheck(pod, new TermMatches(snapshot.cluster()), new TopologyCounts(),
@@ -30,7 +30,7 @@ record AffinityCheck(PodInfo pod, TermMatches matches, TopologyCounts wanted, To
     var terms = pod.constraints().pods();
     var looksAtAll = !terms.required().isEmpty() || !terms.forbidden().isEmpty();
     for (var node : snapshot.nodes()) {
-      for (var other : looksAtAll ? node.pods() : node.opinionated()) {
+      for (var other : looksAtAll ? node.pods() : node.affinityPods()) {
         check.count(node, other, 1);
       }
     }

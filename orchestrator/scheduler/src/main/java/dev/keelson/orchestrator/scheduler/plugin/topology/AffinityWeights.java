@@ -28,7 +28,7 @@ final class AffinityWeights {
   /** Adds the pod's preferred terms that match an existing pod. */
   void addOwn(NodeInfo node, PodInfo other) {
     add(pod.constraints().pods().preferred(), other, node, 1);
-    add(pod.constraints().pods().untoleratedCount(), other, node, -1);
+    add(pod.constraints().pods().avoided(), other, node, -1);
   }
 
   /** Adds the terms of an existing pod that match the pod. */
@@ -41,7 +41,7 @@ final class AffinityWeights {
     }
     if (preferencesToo) {
       add(theirs.preferred(), pod, node, 1);
-      add(theirs.untoleratedCount(), pod, node, -1);
+      add(theirs.avoided(), pod, node, -1);
     }
   }
 

@@ -36,11 +36,11 @@ public final class InterPodAffinity implements Filter, Score {
   @Override
   public Preparation prepare(PodInfo pod, Snapshot snapshot) {
     var terms = pod.constraints().pods();
-    var nobodyCares = terms.required().isEmpty() && terms.forbidden().isEmpty() && snapshot.opinionatedPods() == 0;
+    var nobodyCares = terms.required().isEmpty() && terms.forbidden().isEmpty() && snapshot.affinityPodCount() == 0;
     // Nominated pods are added to nodes during the check, and may bring their own terms.
     return nobodyCares && snapshot.nominated().isEmpty()
-        ? new Preparation.Content()
-        : new Preparation.Ask(AffinityCheck.of(pod, snapshot));
+        ? new Preparation.Skip()
+        : new Preparation.PerNode(AffinityCheck.of(pod, snapshot));
   }
 
   @Override
@@ -69,8 +69,8 @@ public final class InterPodAffinity implements Filter, Score {
   @Override
   public long[] of(PodInfo pod, List<NodeInfo> feasible, Snapshot snapshot) {
     var own = pod.constraints().pods();
-    var hasPreferences = !own.preferred().isEmpty() || !own.untoleratedCount().isEmpty();
-    if (!hasPreferences && (snapshot.opinionatedPods() == 0 || !heedsPreferencesOfOthers)) {
+    var hasPreferences = !own.preferred().isEmpty() || !own.avoided().isEmpty();
+    if (!hasPreferences && (snapshot.affinityPodCount() == 0 || !heedsPreferencesOfOthers)) {
       return Scores.noOpinion();
     }
     var weights = new AffinityWeights(pod, snapshot.cluster());
@@ -78,7 +78,7 @@ public final class InterPodAffinity implements Filter, Score {
       if (hasPreferences) {
         node.pods().forEach(other -> weights.addOwn(node, other));
       }
-      node.opinionated().forEach(other -> weights.addTheirs(node, other, hardWeight, heedsPreferencesOfOthers));
+      node.affinityPods().forEach(other -> weights.addTheirs(node, other, hardWeight, heedsPreferencesOfOthers));
     }
     return weights.counts().isEmpty() ? Scores.noOpinion() : normalized(Scores.each(feasible, weights.counts()::at));
   }

@@ -45,7 +45,7 @@ public final class PodTopologySpread implements Filter, Score {
   @Override
   public Preparation prepare(PodInfo pod, Snapshot snapshot) {
     var rules = rules(pod, snapshot, true);
-    return rules.isEmpty() ? new Preparation.Content() : new Preparation.Ask(SpreadCheck.of(pod, rules, snapshot));
+    return rules.isEmpty() ? new Preparation.Skip() : new Preparation.PerNode(SpreadCheck.of(pod, rules, snapshot));
   }
 
   @Override

@@ -13,7 +13,7 @@ import java.util.Optional;
 /** Rejects nodes where one more pod would exceed the maximum skew. */
 record SpreadCheck(PodInfo pod, List<DomainCounts> domains) implements Check {
   private static final String UNEVEN = "node(s) didn't match pod topology spread constraints";
-  private static final Optional<FilterFailure> TOO_MANY_THERE = Optional.of(FilterFailure.passing(UNEVEN));
+  private static final Optional<FilterFailure> TOO_MANY_THERE = Optional.of(FilterFailure.resolvable(UNEVEN));
   private static final Optional<FilterFailure> NO_LABEL =
       Optional.of(FilterFailure.unresolvable(UNEVEN + " (missing required label)"));
 

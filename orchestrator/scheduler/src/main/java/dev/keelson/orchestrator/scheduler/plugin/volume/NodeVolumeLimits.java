@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 /** Rejects nodes that cannot attach more volumes of a driver. */
 public final class NodeVolumeLimits implements Filter {
   private static final String REASON = "node(s) exceed max volume count";
-  private static final Optional<FilterFailure> TOO_MANY = Optional.of(FilterFailure.passing(REASON));
+  private static final Optional<FilterFailure> TOO_MANY = Optional.of(FilterFailure.resolvable(REASON));
   private static final Optional<FilterFailure> DETACHING = Optional.of(FilterFailure.temporary(REASON));
 
   @Override
@@ -31,11 +31,11 @@ public final class NodeVolumeLimits implements Filter {
   @Override
   public Preparation prepare(PodInfo pod, Snapshot snapshot) {
     if (!hasVolumes(pod)) {
-      return new Preparation.Content();
+      return new Preparation.Skip();
     }
     var wanted = attachments(pod, snapshot.cluster()).collect(Collectors.toUnmodifiableSet());
     return wanted.isEmpty()
-        ? new Preparation.Content() : new Preparation.Ask(node -> objection(node, wanted, snapshot));
+        ? new Preparation.Skip() : new Preparation.PerNode(node -> objection(node, wanted, snapshot));
   }
 
   private static boolean hasVolumes(PodInfo pod) {

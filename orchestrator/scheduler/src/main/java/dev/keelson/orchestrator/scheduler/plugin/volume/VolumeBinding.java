@@ -54,14 +54,14 @@ public record VolumeBinding(Duration bindTimeout) implements Filter {
     }
     var waiting = VolumeChoice.waiting(pod, snapshot.cluster());
     if (reaches.isEmpty() && waiting.isEmpty()) {
-      return new Preparation.Content();
+      return new Preparation.Skip();
     }
     var cluster = snapshot.cluster();
     var namespace = pod.id().namespace();
     var needs = new HashMap<String, Need>();
     waiting.keySet().forEach(name ->
         needs.put(name, new Need(cluster.capacityFor(namespace, name), cluster.roomNeeded(namespace, name))));
-    return new Preparation.Ask(node -> objection(node.facts(), reaches, waiting, needs, cluster));
+    return new Preparation.PerNode(node -> objection(node.facts(), reaches, waiting, needs, cluster));
   }
 
   /** The needs of a new volume: the nodes where its driver has capacity, and its bytes of node-local storage. */

@@ -16,8 +16,8 @@ import java.util.stream.Collectors;
 /** Rejects nodes with a conflicting use of the same disk, and pods whose claim only one pod in the cluster may use. */
 public final class VolumeRestrictions implements Filter {
   private static final Optional<FilterFailure> DISK =
-      Optional.of(FilterFailure.passing("node(s) had no available disk"));
-  private static final Optional<FilterFailure> IN_USE = Optional.of(FilterFailure.passing(
+      Optional.of(FilterFailure.resolvable("node(s) had no available disk"));
+  private static final Optional<FilterFailure> IN_USE = Optional.of(FilterFailure.resolvable(
       "node(s) unavailable due to PersistentVolumeClaim with ReadWriteOncePod access mode already in-use by"
           + " another pod"));
 
@@ -32,11 +32,11 @@ public final class VolumeRestrictions implements Filter {
         .filter(claim -> snapshot.cluster().isExclusive(pod.id().namespace(), claim))
         .collect(Collectors.toUnmodifiableSet());
     if (exclusive.isEmpty() && pod.demand().disks().isEmpty()) {
-      return new Preparation.Content();
+      return new Preparation.Skip();
     }
     long users = exclusive.isEmpty()
         ? 0 : snapshot.nodes().stream().mapToLong(node -> users(node, pod, exclusive)).sum();
-    return new Preparation.Ask(new Question(pod, exclusive, users));
+    return new Preparation.PerNode(new ConflictCheck(pod, exclusive, users));
   }
 
   private static long users(NodeInfo node, PodInfo pod, Set<String> claims) {
@@ -49,18 +49,19 @@ public final class VolumeRestrictions implements Filter {
   }
 
   /** {@code users}: how many pods of the cluster use one of the exclusive claims. */
-  private record Question(PodInfo pod, Set<String> exclusive, long users) implements Check {
+  private record ConflictCheck(PodInfo pod, Set<String> exclusive, long users) implements Check {
     @Override
     public Optional<FilterFailure> objection(NodeInfo node) {
       if (users > 0) {
         return IN_USE;
       }
-      return node.pods().stream().anyMatch(other -> pod.demand().disturbs(other.demand())) ? DISK : Optional.empty();
+      return node.pods().stream().anyMatch(other -> pod.demand().hasDiskConflict(other.demand()))
+          ? DISK : Optional.empty();
     }
 
     @Override
     public Check after(NodeInfo before, NodeInfo after) {
-      return exclusive.isEmpty() ? this : new Question(pod, exclusive,
+      return exclusive.isEmpty() ? this : new ConflictCheck(pod, exclusive,
           users - VolumeRestrictions.users(before, pod, exclusive) + VolumeRestrictions.users(after, pod, exclusive));
     }
   }
@@ -69,7 +70,7 @@ public final class VolumeRestrictions implements Filter {
   public boolean mayHelp(PodInfo pod, Change change) {
     return switch (change) {
       case Change.NodeAdded _, Change.PodItselfChanged _, Change.VolumesChanged _ -> true;
-      case Change.PodGone(var gone) -> pod.demand().disturbs(gone.demand())
+      case Change.PodGone(var gone) -> pod.demand().hasDiskConflict(gone.demand())
           || uses(gone, pod, pod.demand().claims().stream().map(VolumeClaim::name).collect(Collectors.toSet()));
       case Change.NodeChanged _, Change.NodeRemoved _, Change.PodPlaced _, Change.PodChanged _,
           Change.DevicesChanged _ -> false;

@@ -34,8 +34,8 @@ public final class VolumeZone implements Filter {
       }
     }
     return zones.isEmpty()
-        ? new Preparation.Content()
-        : new Preparation.Ask(node -> isThere(node.facts(), zones) ? Optional.empty() : ELSEWHERE);
+        ? new Preparation.Skip()
+        : new Preparation.PerNode(node -> isThere(node.facts(), zones) ? Optional.empty() : ELSEWHERE);
   }
 
   /** Whether the node is in the volumes' zones. A node without zone labels can use any volume. */
