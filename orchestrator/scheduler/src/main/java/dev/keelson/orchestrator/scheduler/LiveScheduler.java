@@ -134,7 +134,14 @@ public final class LiveScheduler implements AutoCloseable {
   }
 
   private Next step() throws InterruptedException {
-    inbox.take(timeout()).forEach(this::look);
+    for (var item : inbox.take(timeout())) {
+      try {
+        look(item);
+      } catch (RuntimeException broken) {
+        // The other items have left the inbox too, and would be lost.
+        LOG.error("Scheduler failed to process {}", item, broken);
+      }
+    }
     cycle.lookAtDevices();
     cycle.lookAtVolumes();
     var next = queue.poll(clock.instant());
