@@ -49,10 +49,6 @@ public interface Authority {
     }
   }
 
-  /**
-   * The decision of the authorizers.
-   *
-   * @param error why one of them failed; usually empty
-   */
+  /** The decision of the authorizers. {@code error} is empty unless one of them failed. */
   record Ruling(boolean allowed, String reason, String error) {}
 }

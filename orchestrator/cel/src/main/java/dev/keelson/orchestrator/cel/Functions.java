@@ -17,11 +17,7 @@ final class Functions {
   private final Map<String, List<CelOverloadDecl>> overloads = new LinkedHashMap<>();
   private final Map<String, List<CelFunctionBinding>> bindings = new LinkedHashMap<>();
 
-  /**
-   * A type of values.
-   *
-   * @param java the class of the values at run time
-   */
+  /** A CEL type, with the Java class of its values at run time. */
   record ValueType<T>(CelType type, Class<T> java) {}
 
   /** {@code name(argument)}. */

@@ -32,11 +32,7 @@ public final class Outline {
     return ast.getReferenceMap().values().stream().anyMatch(reference -> reference.name().equals(variable));
   }
 
-  /**
-   * Estimates the maximum cost.
-   *
-   * @param root the type of the value that the expression validates
-   */
+  /** Estimates the maximum cost, given the type of the value that the expression validates. */
   public long cost(Declared root) {
     return Estimator.most(ast, root);
   }

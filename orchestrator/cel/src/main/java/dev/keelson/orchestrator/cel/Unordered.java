@@ -15,9 +15,7 @@ final class Unordered extends AbstractList<Object> implements RandomAccess {
   private final List<Object> items;
   private final List<String> keys;
 
-  /**
-   * @param keys the fields that identify an item; empty for a set
-   */
+  /** @param keys the fields that identify an item; empty for a set */
   Unordered(List<Object> items, List<String> keys) {
     this.items = List.copyOf(items);
     this.keys = List.copyOf(keys);

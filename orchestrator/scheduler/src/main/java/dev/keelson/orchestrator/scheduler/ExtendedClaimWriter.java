@@ -29,9 +29,7 @@ record ExtendedClaimWriter(ApiClient client, EventRecorder events) {
     return pod.status().extendedResourceClaimStatus().resourceClaimName();
   }
 
-  /**
-   * @param claim empty if the pod no longer needs its claim
-   */
+  /** @param claim empty if the pod no longer needs its claim */
   void write(Pod pod, Optional<ExtendedClaim> claim) {
     try {
       claim.ifPresent(this::create);

@@ -10,11 +10,7 @@ import java.util.Optional;
  * @param self the receiver in {@code self.function()}
  */
 record Call(String function, Optional<Operand> self, List<Operand> arguments) {
-  /**
-   * The cost of a call, excluding its arguments.
-   *
-   * @param size the size of the result, if known
-   */
+  /** The cost of a call without its arguments, and the size of its result if that is known. */
   record Estimate(Range cost, Optional<Range> size) {
     static Estimate of(Range cost) {
       return new Estimate(cost, Optional.empty());

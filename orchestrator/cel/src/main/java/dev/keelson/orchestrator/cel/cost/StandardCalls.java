@@ -10,9 +10,7 @@ final class StandardCalls {
 
   private StandardCalls() {}
 
-  /**
-   * @param overload the ID of the overload
-   */
+  /** @param overload the ID of the overload */
   static Estimate of(String overload, Call call) {
     return switch (overload) {
       case "string_to_bytes" -> Estimate.of(call.size(0).times(CHARACTER),

@@ -22,11 +22,7 @@ public final class RootAuthorityController implements Controller {
   private final Lister<ConfigMap> configMaps;
   private final Supplier<String> authority;
 
-  /**
-   * Creates the controller.
-   *
-   * @param authority the CA certificates of the API servers, in PEM
-   */
+  /** @param authority the CA certificates of the API servers, in PEM */
   public RootAuthorityController(ControllerContext context, Supplier<String> authority) {
     this.client = context.client();
     this.namespaces = context.informers().of(Namespace.TYPE);

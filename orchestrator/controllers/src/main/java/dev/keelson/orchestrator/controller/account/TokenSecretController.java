@@ -30,11 +30,7 @@ public final class TokenSecretController implements Controller {
   private final Supplier<String> authority;
   private final TokenSigner signer;
 
-  /**
-   * Creates the controller.
-   *
-   * @param authority the CA certificates of the API servers, in PEM
-   */
+  /** @param authority the CA certificates of the API servers, in PEM */
   public TokenSecretController(ControllerContext context, Supplier<String> authority, TokenSigner signer) {
     this.client = context.client();
     this.secrets = context.informers().of(Secret.TYPE);

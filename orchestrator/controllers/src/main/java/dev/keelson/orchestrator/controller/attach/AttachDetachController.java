@@ -68,11 +68,7 @@ public final class AttachDetachController implements Controller {
     }
   }
 
-  /**
-   * Creates the controller.
-   *
-   * @param forceOnTimeout whether a node that is not ready loses a mounted volume six minutes after its last pod
-   */
+  /** @param forceOnTimeout whether a node that is not ready loses a mounted volume six minutes after its last pod */
   public AttachDetachController(ControllerContext context, boolean forceOnTimeout) {
     this.forceOnTimeout = forceOnTimeout;
     client = context.client();

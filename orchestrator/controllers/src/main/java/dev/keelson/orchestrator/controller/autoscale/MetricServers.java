@@ -34,11 +34,7 @@ final class MetricServers {
     this.client = client;
   }
 
-  /**
-   * Returns a metric by pod name.
-   *
-   * @param pods the label selector of the pods
-   */
+  /** Returns a metric by pod name, for the pods that match the label selector {@code pods}. */
   Map<String, Measured> ofPods(String namespace, String pods, MetricIdentifier metric) {
     var items = custom(metric, "/namespaces/" + namespace + "/pods/*/" + encode(metric.name())
         + "?labelSelector=" + encode(pods) + selector(metric));

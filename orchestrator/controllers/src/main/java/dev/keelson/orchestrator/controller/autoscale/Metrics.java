@@ -64,11 +64,7 @@ final class Metrics {
     others = new OtherMetrics(new MetricServers(context.client()), kinds, pods, clock);
   }
 
-  /**
-   * Reads one metric.
-   *
-   * @throws Unreadable if it is not available
-   */
+  /** Reads one metric, and throws {@link Unreadable} if it is not available. */
   Reading read(MetricSpec metric, ScaleTarget scale, Tolerance tolerance) {
     return switch (metric.type()) {
       case "Resource" -> use(metric.resource().name(), "", target(metric.resource().target()), scale, tolerance);

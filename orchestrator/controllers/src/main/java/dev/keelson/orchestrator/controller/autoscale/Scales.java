@@ -23,11 +23,7 @@ final class Scales {
     this.pods = pods;
   }
 
-  /**
-   * Reads the target of an autoscaler.
-   *
-   * @throws dev.keelson.orchestrator.status.Refusal if it does not exist
-   */
+  /** Reads the target of an autoscaler, and throws a {@link Refusal} if it does not exist. */
   ScaleTarget read(ObjectKey autoscaler, HorizontalPodAutoscaler object) {
     var scale = existing(autoscaler, object);
     if (scale.selector().isEmpty()) {

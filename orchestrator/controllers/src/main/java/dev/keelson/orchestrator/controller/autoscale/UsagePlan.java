@@ -42,9 +42,7 @@ final class UsagePlan {
     }
   }
 
-  /**
-   * @param container the container to measure; empty for the whole pod
-   */
+  /** @param container the container to measure; empty for the whole pod */
   UsagePlan(String resource, String container, Target target, Tolerance tolerance) {
     this.resource = resource;
     this.container = container;

@@ -46,9 +46,7 @@ public final class BalancerController implements Controller {
   /** The addresses allocated to each service, which the informer may not show yet. */
   private final Map<ObjectKey, List<String>> given = new HashMap<>();
 
-  /**
-   * @param pool the addresses to allocate; if empty, all services are left to another load balancer
-   */
+  /** @param pool the addresses to allocate; if empty, all services are left to another load balancer */
   public BalancerController(ControllerContext context, AddressPool pool) {
     this.client = context.client();
     this.events = context.events();

@@ -25,11 +25,7 @@ final class ClaimPlan {
     this.storageClass = storageClass;
   }
 
-  /**
-   * Returns the next step.
-   *
-   * @param storageClass the class that the claim names, if it exists
-   */
+  /** Returns the next step. {@code storageClass} is the claim's class, if it exists. */
   static ClaimStep of(PersistentVolumeClaim claim, Collection<PersistentVolume> volumes,
       Optional<StorageClass> storageClass) {
     var plan = new ClaimPlan(claim, volumes, storageClass);

@@ -10,11 +10,7 @@ import java.util.Optional;
 final class VolumePlan {
   private VolumePlan() {}
 
-  /**
-   * Returns the next step.
-   *
-   * @param named the claim that the volume refers to, if it exists
-   */
+  /** Returns the next step. {@code named} is the claim that the volume refers to, if it exists. */
   static VolumeStep of(PersistentVolume volume, Optional<PersistentVolumeClaim> named) {
     var owner = volume.spec().claimRef().uid();
     if (owner.isEmpty()) {

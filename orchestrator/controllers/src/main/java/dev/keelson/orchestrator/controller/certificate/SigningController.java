@@ -31,9 +31,7 @@ public final class SigningController implements Controller {
   private final Supplier<Identity> authority;
   private final Duration lifetimeMax;
 
-  /**
-   * @param lifetimeMax the maximum and default lifetime of a certificate
-   */
+  /** @param lifetimeMax the maximum and default lifetime of a certificate */
   public SigningController(
       ControllerContext context, Issuer issuer, Supplier<Identity> authority, Duration lifetimeMax) {
     this.client = context.client();

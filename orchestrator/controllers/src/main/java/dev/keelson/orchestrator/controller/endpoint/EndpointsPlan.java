@@ -23,11 +23,7 @@ final class EndpointsPlan {
   /** The placeholder port for a headless service without ports. */
   private static final PortNumber NO_PORT = new PortNumber("", -1, "", "");
 
-  /**
-   * The computed subsets.
-   *
-   * @param truncated whether there are more addresses than Endpoints may have
-   */
+  /** The subsets, and whether addresses above the limit were dropped. */
   record Subsets(List<EndpointSubset> items, boolean truncated) {}
 
   private record Address(String ip, String uid, boolean ready) implements Comparable<Address> {

@@ -21,9 +21,7 @@ final class PodListener implements ObjectListener<Pod> {
   private final Gathering gathering;
   private final boolean routes;
 
-  /**
-   * @param routes whether proxies route by the objects that the controller writes
-   */
+  /** @param routes whether proxies route by the objects that the controller writes */
   PodListener(Sources sources, Lister<Service> services, Gathering gathering, boolean routes) {
     this.routes = routes;
     this.gathering = gathering;

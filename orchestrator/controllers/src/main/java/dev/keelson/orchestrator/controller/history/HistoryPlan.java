@@ -26,11 +26,7 @@ sealed interface HistoryPlan {
   Comparator<ControllerRevision> BY_NUMBER =
       Comparator.comparingLong(ControllerRevision::revision).thenComparing(ControllerRevision::name);
 
-  /**
-   * Plans for a set.
-   *
-   * @param collisions the number of hash collisions so far
-   */
+  /** Plans for a set. {@code collisions} is the number of hash collisions so far. */
   static HistoryPlan of(RevisionOwner set, List<ControllerRevision> revisions, int collisions, Naming naming) {
     var sorted = revisions.stream().sorted(BY_NUMBER).toList();
     var data = RevisionData.of(set.template());

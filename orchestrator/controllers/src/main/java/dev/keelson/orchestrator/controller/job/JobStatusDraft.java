@@ -27,9 +27,7 @@ final class JobStatusDraft {
   private Uncounted uncounted;
   private boolean full;
 
-  /**
-   * @param work the executed part of the plan
-   */
+  /** @param work the executed part of the plan */
   JobStatusDraft(Observed observed, Tally tally, Optional<Ending> ending, PlanProgress work) {
     this.observed = observed;
     this.tally = tally;

@@ -15,11 +15,7 @@ import java.util.Optional;
  * @param since when a change of either was last noticed
  */
 record Heartbeat(String reported, String renewed, Instant since) {
-  /**
-   * Checks a node again.
-   *
-   * @param before the previous result; empty at the first check
-   */
+  /** Updates the previous result, which is empty at a node's first check. */
   static Heartbeat observe(Optional<Heartbeat> before, Node node, Optional<Lease> lease, Instant now) {
     var reported = node.status().condition("Ready").map(NodeCondition::lastHeartbeatTimeText).orElse("");
     var renewed = lease.orElse(Lease.ABSENT).spec().renewTimeText();

@@ -89,9 +89,7 @@ final class RebalancePlan {
         .map(since -> new Return(node, registered, since));
   }
 
-  /**
-   * @param mayStart whether a new move may start for a set
-   */
+  /** @param mayStart whether a new move may start for a set */
   Step next(List<Replicas> all, Predicate<Replicas> mayStart) {
     for (var replicas : all) {
       for (var pod : replicas.pods()) {

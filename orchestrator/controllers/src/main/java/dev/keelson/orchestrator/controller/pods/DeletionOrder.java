@@ -30,11 +30,7 @@ public final class DeletionOrder {
   private final Map<String, Integer> neighbours = new HashMap<>();
   private final Instant now;
 
-  /**
-   * Prepares the order.
-   *
-   * @param related the workload's pods of all revisions; pods on nodes with many of them are deleted first
-   */
+  /** @param related the workload's pods of all revisions; pods on nodes with many of them are deleted first */
   public DeletionOrder(Collection<Pod> related, Instant now) {
     this.now = now;
     related.stream().filter(Pods::isActive).forEach(pod -> neighbours.merge(pod.spec().nodeName(), 1, Integer::sum));

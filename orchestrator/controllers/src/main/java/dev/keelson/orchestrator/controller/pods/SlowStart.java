@@ -23,9 +23,7 @@ public final class SlowStart {
 
   private final Supplier<ExecutorService> threads;
 
-  /**
-   * @param threads creates an executor for each batch
-   */
+  /** @param threads creates an executor for each batch */
   public SlowStart(Supplier<ExecutorService> threads) {
     this.threads = threads;
   }

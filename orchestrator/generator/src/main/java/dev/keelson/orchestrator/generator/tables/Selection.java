@@ -20,11 +20,7 @@ import java.util.stream.Stream;
 record Selection(List<Group> served, List<Group> unserved, Map<String, List<String>> imports, Set<String> builtIn) {
   static final String FILE = "packages.txt";
 
-  /**
-   * The selected types of a package.
-   *
-   * @param name the name in the tables, such as {@code core/v1}
-   */
+  /** The selected types of a package, with its name in the tables, such as {@code core/v1}. */
   record Group(String name, GoPackage source, List<GoType> types) {}
 
   /** A type with the group that declares it. */

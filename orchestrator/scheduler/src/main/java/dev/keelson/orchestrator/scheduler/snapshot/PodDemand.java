@@ -27,11 +27,7 @@ public record PodDemand(
    */
   public record DeviceClaim(String name, boolean generated) {}
 
-  /**
-   * A claim of the pod's namespace.
-   *
-   * @param ephemeral whether the claim belongs to an ephemeral volume of this pod
-   */
+  /** A PersistentVolumeClaim of the pod, and whether it belongs to one of the pod's ephemeral volumes. */
   public record VolumeClaim(String name, boolean ephemeral) {}
 
   /**

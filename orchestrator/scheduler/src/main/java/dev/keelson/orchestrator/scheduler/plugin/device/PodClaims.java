@@ -31,11 +31,7 @@ public final class PodClaims {
   /** The first allocation error. Others may differ from node to node, and would make the message long. */
   private Optional<String> failure = Optional.empty();
 
-  /**
-   * A claim to reserve for the pod.
-   *
-   * @param allocation the allocation to write; empty if the claim already has one
-   */
+  /** A claim to reserve for the pod, with the allocation to write unless it already has one. */
   public record Reservation(ResourceClaim claim, Optional<AllocationResult> allocation) {}
 
   private record Allocated(ResourceClaim claim, Reach reach, boolean failed) {

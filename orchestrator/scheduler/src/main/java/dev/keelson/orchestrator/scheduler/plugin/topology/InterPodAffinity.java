@@ -20,9 +20,7 @@ public final class InterPodAffinity implements Filter, Score {
   private final int hardWeight;
   private final boolean heedsPreferencesOfOthers;
 
-  /**
-   * @param hardWeight the score for matching the required affinity of an existing pod
-   */
+  /** @param hardWeight the score for matching the required affinity of an existing pod */
   public InterPodAffinity(int hardWeight, boolean heedsPreferencesOfOthers) {
     this.hardWeight = hardWeight;
     this.heedsPreferencesOfOthers = heedsPreferencesOfOthers;
