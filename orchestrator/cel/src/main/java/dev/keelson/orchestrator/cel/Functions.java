@@ -17,11 +17,7 @@ final class Functions {
   private final Map<String, List<CelOverloadDecl>> overloads = new LinkedHashMap<>();
   private final Map<String, List<CelFunctionBinding>> bindings = new LinkedHashMap<>();
 
-  /**
-   * A type of values.
-   *
-   * @param java by which the value is known when an expression runs
-   */
+  /** A CEL type, with the Java class of its values at run time. */
   record ValueType<T>(CelType type, Class<T> java) {}
 
   /** {@code name(argument)}. */
@@ -82,7 +78,6 @@ final class Functions {
     return this;
   }
 
-  /** A function of three things. */
   interface ThreeToOne<A, B, C> {
     Object apply(A self, B first, C second);
   }
@@ -108,7 +103,7 @@ final class Functions {
         .map(each -> CelFunctionDecl.newFunctionDeclaration(each.getKey(), each.getValue())).toList();
   }
 
-  /** Together by name: which one is meant is often known only when an expression runs. */
+  /** Returns the bindings grouped by name, because an overload can often be resolved only at run time. */
   List<CelFunctionBinding> bindings() {
     return bindings.entrySet().stream()
         .flatMap(each -> CelFunctionBinding.fromOverloads(each.getKey(), each.getValue()).stream()).toList();

@@ -22,12 +22,12 @@ import java.util.function.Supplier;
 
 /**
  * Allocates and reserves the claims of a pod before the pod is bound, and waits for the binding conditions of their
- * devices. Devices count as allocated from the decision until the informer shows its outcome. Owned by the scheduling
- * thread, except for writing.
+ * devices. Devices count as allocated from the decision until the informer shows its outcome. The worker "scheduler"
+ * owns all state; the requests that it returns run on other threads.
  */
 final class DeviceBinder {
-  /** Longer than an API server works on a request. */
-  private static final Duration DOUBT = Duration.ofSeconds(70);
+  /** How long a write with an unknown outcome may still take effect: longer than the API server's request timeout. */
+  private static final Duration UNKNOWN_WRITE_TIMEOUT = Duration.ofSeconds(70);
 
   private final ApiClient client;
   private final InstantSource clock;
@@ -48,7 +48,7 @@ final class DeviceBinder {
   private record Wait(Assignment assignment, List<Write> writes, Instant end) {}
 
   /**
-   * A pod that waits no more.
+   * The result of a pod's wait for its devices.
    *
    * @param abandoned claims whose devices were not prepared in time
    */
@@ -104,7 +104,8 @@ final class DeviceBinder {
       var claim = entry.write().reservation().claim();
       var cached = devices.current(claim);
       boolean seen = cached.isEmpty() || ClaimWriter.version(cached.get()) >= entry.write().version();
-      boolean lost = entry.write().outcome() == Outcome.UNKNOWN && clock.instant().isAfter(entry.sent().plus(DOUBT));
+      boolean lost = entry.write().outcome() == Outcome.UNKNOWN
+          && clock.instant().isAfter(entry.sent().plus(UNKNOWN_WRITE_TIMEOUT));
       if (seen || lost) {
         each.remove();
         devices.forget(claim);
@@ -115,7 +116,7 @@ final class DeviceBinder {
     return freed;
   }
 
-  /** The pods that need not wait any longer, because claims have changed or time has passed. */
+  /** Ends and returns the waits that have succeeded, failed or timed out. */
   List<Ended> look() {
     if (waits.isEmpty()) {
       return List.of();

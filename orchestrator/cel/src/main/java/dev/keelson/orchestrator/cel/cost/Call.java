@@ -6,15 +6,11 @@ import java.util.Optional;
 /**
  * A function call in an expression.
  *
- * @param function as the language names it; operators are {@code _+_} and the like
- * @param self of {@code self.function()}
+ * @param function the name in CEL, such as {@code _+_} for an operator
+ * @param self the receiver in {@code self.function()}
  */
 record Call(String function, Optional<Operand> self, List<Operand> arguments) {
-  /**
-   * What it costs, without its arguments.
-   *
-   * @param size of the result, where it is known
-   */
+  /** The cost of a call without its arguments, and the size of its result if that is known. */
   record Estimate(Range cost, Optional<Range> size) {
     static Estimate of(Range cost) {
       return new Estimate(cost, Optional.empty());
@@ -29,7 +25,7 @@ record Call(String function, Optional<Operand> self, List<Operand> arguments) {
     return arguments.get(index);
   }
 
-  /** The first one, {@code self} among them. */
+  /** Returns the receiver, or the first argument if there is none. */
   Operand first() {
     return self.orElseGet(arguments::getFirst);
   }

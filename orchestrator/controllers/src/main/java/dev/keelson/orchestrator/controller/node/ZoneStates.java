@@ -13,13 +13,12 @@ import java.util.function.Predicate;
  * The state of each zone. If many nodes fail at once, the network between them and this process is a more likely cause
  * than the nodes.
  *
- * @param at when they were counted
+ * @param at when the nodes were counted
  */
 record ZoneStates(Map<String, Zone> byName, Instant at) {
   private static final String EXCLUDED = "node.kubernetes.io/exclude-disruption";
 
-  /** How a zone fares. */
-  enum Health { WELL, PARTLY_DISRUPTED, DISRUPTED }
+  enum Health { HEALTHY, PARTLY_DISRUPTED, DISRUPTED }
 
   record Zone(Health health, int nodes) {}
 
@@ -28,9 +27,9 @@ record ZoneStates(Map<String, Zone> byName, Instant at) {
   }
 
   /**
-   * Counts all nodes, which is for once a round.
+   * Computes the states by counting all nodes.
    *
-   * @param reports whether a node is ready and still says so
+   * @param reports whether a node is Ready and still sends heartbeats
    */
   static ZoneStates count(Collection<Node> nodes, Predicate<Node> reports, Instant now) {
     var ready = new HashMap<String, Integer>();
@@ -50,13 +49,13 @@ record ZoneStates(Map<String, Zone> byName, Instant at) {
     return new Zone(health(ready, unready), ready + unready);
   }
 
-  /** As Kubernetes' ComputeZoneState: two nodes that fail are no sign yet. */
+  /** Classifies a zone as Kubernetes' ComputeZoneState does. A partial disruption needs at least three failed nodes. */
   static Health health(int ready, int unready) {
     if (ready == 0 && unready > 0) {
       return Health.DISRUPTED;
     }
     boolean many = unready > 2 && (double) unready / (ready + unready) >= Limits.UNHEALTHY_SHARE;
-    return many ? Health.PARTLY_DISRUPTED : Health.WELL;
+    return many ? Health.PARTLY_DISRUPTED : Health.HEALTHY;
   }
 
   /** Whether no node of the whole cluster reports: then the problem is on our side. */
@@ -69,15 +68,15 @@ record ZoneStates(Map<String, Zone> byName, Instant at) {
     if (areAllDisrupted()) {
       return Optional.empty();
     }
-    var zone = byName.getOrDefault(name, new Zone(Health.WELL, 0));
+    var zone = byName.getOrDefault(name, new Zone(Health.HEALTHY, 0));
     return switch (zone.health) {
-      case WELL, DISRUPTED -> Optional.of(Limits.EVICTION_INTERVAL);
+      case HEALTHY, DISRUPTED -> Optional.of(Limits.EVICTION_INTERVAL);
       case PARTLY_DISRUPTED -> zone.nodes > Limits.LARGE_ZONE_NODES
           ? Optional.of(Limits.SLOW_EVICTION_INTERVAL) : Optional.empty();
     };
   }
 
-  /** Of the zone that a node is in. */
+  /** Returns the name of the node's zone. */
   static String name(Node node) {
     var region = node.label("topology.kubernetes.io/region");
     var zone = node.label("topology.kubernetes.io/zone");

@@ -10,13 +10,13 @@ import java.util.function.Predicate;
 /**
  * A node with its pods and the sums of their requests. Immutable; adding or removing a pod creates a new one.
  *
- * @param requested the sum of what the pods are promised
- * @param reckoned the sum of what they count with when nodes are weighed
- * @param opinionated those of the pods that want something of other pods
- * @param tallies what was counted among these pods already
+ * @param requested the sum of the pods' requests
+ * @param scoring the same sum for scoring, with defaults for missing requests
+ * @param affinityPods the pods with pod affinity or anti-affinity terms
+ * @param tallies a cache of selector matches among these pods
  */
-public record NodeInfo(NodeFacts facts, List<PodInfo> pods, Resources requested, Resources reckoned,
-    List<HostPort> ports, List<PodInfo> opinionated, Tallies tallies) {
+public record NodeInfo(NodeFacts facts, List<PodInfo> pods, Resources requested, Resources scoring,
+    List<HostPort> ports, List<PodInfo> affinityPods, Tallies tallies) {
   public static NodeInfo empty(NodeFacts facts) {
     return new NodeInfo(facts, List.of(), Resources.NONE, Resources.NONE, List.of(), List.of(), new Tallies());
   }
@@ -26,17 +26,17 @@ public record NodeInfo(NodeFacts facts, List<PodInfo> pods, Resources requested,
   }
 
   NodeInfo with(NodeFacts newFacts) {
-    return new NodeInfo(newFacts, pods, requested, reckoned, ports, opinionated, tallies);
+    return new NodeInfo(newFacts, pods, requested, scoring, ports, affinityPods, tallies);
   }
 
   public NodeInfo plus(PodInfo pod) {
     var demand = pod.demand();
-    return new NodeInfo(facts, plus(pods, pod), requested.plus(demand.requests()), reckoned.plus(demand.reckoned()),
+    return new NodeInfo(facts, plus(pods, pod), requested.plus(demand.requests()), scoring.plus(demand.scoring()),
         demand.ports().isEmpty() ? ports : plusAll(ports, demand.ports()),
-        pod.constraints().pods().isNothing() ? opinionated : plus(opinionated, pod), new Tallies());
+        pod.constraints().pods().isNothing() ? affinityPods : plus(affinityPods, pod), new Tallies());
   }
 
-  /** Without a pod of this identity; the same if it has none. */
+  /** Returns the node without the pod of this UID. */
   public NodeInfo minus(PodInfo pod) {
     var index = indexOf(pod);
     if (index < 0) {
@@ -46,13 +46,13 @@ public record NodeInfo(NodeFacts facts, List<PodInfo> pods, Resources requested,
     var demand = pods.get(index).demand();
     Predicate<PodInfo> stays = other -> !other.uid().equals(pod.uid());
     return new NodeInfo(facts, pods.stream().filter(stays).toList(), requested.minus(demand.requests()),
-        reckoned.minus(demand.reckoned()), demand.ports().isEmpty() ? ports : without(ports, demand.ports()),
-        opinionated.stream().filter(stays).toList(), new Tallies());
+        scoring.minus(demand.scoring()), demand.ports().isEmpty() ? ports : without(ports, demand.ports()),
+        affinityPods.stream().filter(stays).toList(), new Tallies());
   }
 
   /**
-   * With a newer version of one of its pods. Empty if that could change a sum or a tally, which the confirmation of a
-   * binding and most changes of the status cannot.
+   * Replaces a pod with a newer version, as a fast path for confirmed bindings and most status updates. Empty if a sum
+   * or a cached count could change.
    */
   Optional<NodeInfo> renewed(PodInfo pod) {
     var index = indexOf(pod);
@@ -67,7 +67,7 @@ public record NodeInfo(NodeFacts facts, List<PodInfo> pods, Resources requested,
     }
     var now = new ArrayList<>(pods);
     now.set(index, pod);
-    return Optional.of(new NodeInfo(facts, List.copyOf(now), requested, reckoned, ports, opinionated, tallies));
+    return Optional.of(new NodeInfo(facts, List.copyOf(now), requested, scoring, ports, affinityPods, tallies));
   }
 
   private int indexOf(PodInfo pod) {
@@ -90,7 +90,7 @@ public record NodeInfo(NodeFacts facts, List<PodInfo> pods, Resources requested,
     return List.copyOf(longer);
   }
 
-  /** Each of them once. */
+  /** Removes one occurrence of each port. */
   private static List<HostPort> without(List<HostPort> ports, List<HostPort> gone) {
     var rest = new ArrayList<>(ports);
     gone.forEach(rest::remove);

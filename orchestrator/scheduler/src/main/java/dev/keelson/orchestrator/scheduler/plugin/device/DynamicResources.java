@@ -18,10 +18,10 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Accepts only nodes where the pod's allocated claims are available and the others can be allocated. Prefers those
- * that satisfy earlier alternatives of {@code firstAvailable}.
+ * Accepts only nodes where the pod's allocated claims are available and the others can be allocated. Prefers those that
+ * satisfy earlier alternatives of {@code firstAvailable}.
  *
- * @param filterTimeout of the search for devices on one node; zero for none
+ * @param filterTimeout the timeout of the search for devices on one node; zero for none
  * @param bindingTimeout how long a pod waits for the binding conditions of its devices
  */
 public record DynamicResources(Duration filterTimeout, Duration bindingTimeout) implements Filter, Score {
@@ -39,11 +39,11 @@ public record DynamicResources(Duration filterTimeout, Duration bindingTimeout) 
   public Preparation prepare(PodInfo pod, Snapshot snapshot) {
     var objects = concerns(pod) ? snapshot.cluster().devices().orElse(null) : null;
     if (objects == null || (pod.demand().devices().isEmpty() && ExtendedClaim.classes(pod, objects).isEmpty())) {
-      return new Preparation.Content();
+      return new Preparation.Skip();
     }
     try {
       var claims = PodClaims.byNode(pod, objects, filterTimeout);
-      return new Preparation.Ask(node -> objection(claims, node.facts()).map(FilterFailure::unresolvable));
+      return new Preparation.PerNode(node -> objection(claims, node.facts()).map(FilterFailure::unresolvable));
     } catch (Unallocatable waits) {
       return new Preparation.Refuse(waits.reason());
     }

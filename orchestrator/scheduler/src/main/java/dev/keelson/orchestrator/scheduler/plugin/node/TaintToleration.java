@@ -23,7 +23,7 @@ public final class TaintToleration implements Filter, Score {
 
   @Override
   public Preparation prepare(PodInfo pod, Snapshot snapshot) {
-    return new Preparation.Ask(node -> objection(pod, node.facts()));
+    return new Preparation.PerNode(node -> objection(pod, node.facts()));
   }
 
   private static Optional<FilterFailure> objection(PodInfo pod, NodeFacts node) {
@@ -48,7 +48,7 @@ public final class TaintToleration implements Filter, Score {
     };
   }
 
-  /** The fewer disliked taints, the better. */
+  /** Prefers the nodes with the fewest untolerated PreferNoSchedule taints. */
   @Override
   public long[] of(PodInfo pod, List<NodeInfo> feasible, Snapshot snapshot) {
     var tolerations = pod.constraints().tolerations().stream().filter(Toleration::isOfPreferences).toList();

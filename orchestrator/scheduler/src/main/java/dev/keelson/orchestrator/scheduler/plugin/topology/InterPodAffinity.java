@@ -14,13 +14,13 @@ import java.util.stream.LongStream;
 
 /** Places pods near other pods or away from them, as either side requests it. */
 public final class InterPodAffinity implements Filter, Score {
-  /** Unless a profile says otherwise. */
+  /** The default hardPodAffinityWeight. */
   public static final int HARD_WEIGHT = 1;
 
   private final int hardWeight;
   private final boolean heedsPreferencesOfOthers;
 
-  /** {@code hardWeight}: how much it counts that a pod over there requires to be near this one. */
+  /** @param hardWeight the score for matching the required affinity of an existing pod */
   public InterPodAffinity(int hardWeight, boolean heedsPreferencesOfOthers) {
     this.hardWeight = hardWeight;
     this.heedsPreferencesOfOthers = heedsPreferencesOfOthers;
@@ -34,11 +34,11 @@ public final class InterPodAffinity implements Filter, Score {
   @Override
   public Preparation prepare(PodInfo pod, Snapshot snapshot) {
     var terms = pod.constraints().pods();
-    var nobodyCares = terms.required().isEmpty() && terms.forbidden().isEmpty() && snapshot.opinionatedPods() == 0;
-    // Nominated pods are added to nodes in trials, with all their constraints.
+    var nobodyCares = terms.required().isEmpty() && terms.forbidden().isEmpty() && snapshot.affinityPodCount() == 0;
+    // Nominated pods are added to nodes during the check, and may bring their own terms.
     return nobodyCares && snapshot.nominated().isEmpty()
-        ? new Preparation.Content()
-        : new Preparation.Ask(AffinityCheck.of(pod, snapshot));
+        ? new Preparation.Skip()
+        : new Preparation.PerNode(AffinityCheck.of(pod, snapshot));
   }
 
   @Override
@@ -53,7 +53,7 @@ public final class InterPodAffinity implements Filter, Score {
     };
   }
 
-  /** Labels of namespaces are not known here, so those that depend on them are taken to match. */
+  /** Whether the other pod may match a required term. Namespace labels are unknown here, and assumed to match. */
   private static boolean isWanted(PodInfo pod, PodInfo other) {
     return pod.constraints().pods().required().stream().anyMatch(
         term -> term.namespaceSelector().isPresent() || term.matches(other, _ -> other.id().labels()));
@@ -67,8 +67,8 @@ public final class InterPodAffinity implements Filter, Score {
   @Override
   public long[] of(PodInfo pod, List<NodeInfo> feasible, Snapshot snapshot) {
     var own = pod.constraints().pods();
-    var hasPreferences = !own.preferred().isEmpty() || !own.untoleratedCount().isEmpty();
-    if (!hasPreferences && (snapshot.opinionatedPods() == 0 || !heedsPreferencesOfOthers)) {
+    var hasPreferences = !own.preferred().isEmpty() || !own.avoided().isEmpty();
+    if (!hasPreferences && (snapshot.affinityPodCount() == 0 || !heedsPreferencesOfOthers)) {
       return Scores.noOpinion();
     }
     var weights = new AffinityWeights(pod, snapshot.cluster());
@@ -76,7 +76,7 @@ public final class InterPodAffinity implements Filter, Score {
       if (hasPreferences) {
         node.pods().forEach(other -> weights.addOwn(node, other));
       }
-      node.opinionated().forEach(other -> weights.addTheirs(node, other, hardWeight, heedsPreferencesOfOthers));
+      node.affinityPods().forEach(other -> weights.addTheirs(node, other, hardWeight, heedsPreferencesOfOthers));
     }
     return weights.counts().isEmpty() ? Scores.noOpinion() : normalized(Scores.each(feasible, weights.counts()::at));
   }
