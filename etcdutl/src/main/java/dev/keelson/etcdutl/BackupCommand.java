@@ -13,7 +13,7 @@ import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
 
-/** {@code backup}, which etcdctl has for the v2 API. */
+/** The command {@code backup}, which etcd has in the v2 mode of etcdctl. */
 final class BackupCommand {
   private static final DateTimeFormatter LOG_TIME = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss.SSSSSS");
 

@@ -13,10 +13,10 @@ import java.util.Optional;
 /**
  * One run of a command.
  *
- * @param forEtcdctl whether etcdctl was asked, which had these commands until etcd 3.5 and says less
+ * @param forEtcdctl whether it was invoked through etcdctl, which had these commands until 3.5 and prints less
  */
 record Job(Arguments arguments, Terminal terminal, boolean forEtcdctl) {
-  /** The only word there may be, as the name of a file. */
+  /** Returns the single argument, a file name. */
   String file(String command) {
     List<String> words = arguments.words();
     if (words.size() != 1) {
@@ -35,7 +35,7 @@ record Job(Arguments arguments, Terminal terminal, boolean forEtcdctl) {
     return Optional.of(arguments.text(flag)).filter(text -> !text.isEmpty()).map(Path::of);
   }
 
-  /** A line of the log, as etcd's tools write it. */
+  /** Logs a line in the format of etcd's tools. */
   void log(String what, String about, Object value) {
     log(what, "\"" + about + "\": \"" + value + "\"");
   }

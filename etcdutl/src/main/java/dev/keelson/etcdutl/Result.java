@@ -10,13 +10,13 @@ import java.util.stream.Collectors;
 /** The result of a command, in the formats of {@code --write-out}. */
 record Result(List<Value> values) {
   /**
-   * One thing that was found.
+   * One value of a result.
    *
-   * @param title of its column
-   * @param field its name among fields
+   * @param title its column title
+   * @param field its name in the fields format
    * @param key its name in JSON
-   * @param shown for people
-   * @param json as JSON has it
+   * @param shown the value as text
+   * @param json the value as JSON
    */
   record Value(String title, String field, String key, String shown, String json) {
     static Value number(String title, String field, String key, long value) {

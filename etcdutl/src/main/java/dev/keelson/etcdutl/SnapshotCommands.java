@@ -93,7 +93,7 @@ final class SnapshotCommands {
     }
   }
 
-  /** The flags mean what they mean to the server. */
+  /** Parses the flags with the server's parser, so they have the same meaning. */
   private static Bootstrap member(Arguments flags) {
     var words = List.of("name", "initial-cluster", "initial-cluster-token", "initial-advertise-peer-urls").stream()
         .map(flag -> "--" + flag + "=" + flags.text(flag)).toList();

@@ -1,9 +1,9 @@
 /**
- * {@code etcdutl}: commands for the data of stopped members, ours and etcd's. Arguments, exit codes and output are
+ * {@code etcdutl}: commands for the data of stopped Keelson and etcd members. Arguments, exit codes and output are
  * those of etcd 3.6.
  *
- * <p>Enter at {@link dev.keelson.etcdutl.Etcdutl}. The main thread owns everything. Must not know: file formats,
- * the network.
+ * <p>Start at {@link dev.keelson.etcdutl.Etcdutl}. The main thread owns everything. Must not know: file formats, the
+ * network.
  */
 @NullMarked
 package dev.keelson.etcdutl;

@@ -6,24 +6,24 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * A domain that tells where members of etcd are.
+ * Finds the members of an etcd cluster by the SRV records of a domain.
  *
- * @param suffix of the records' names, for several clusters in one domain; may be empty
+ * @param suffix the suffix of the record names, for several clusters in one domain; may be empty
  */
 public record Discovery(String domain, String suffix) {
-  /** Where a member is, by the scheme of its URL. */
+  /** The scheme, host and port of a member's URL. */
   public record Place(String scheme, String host, int port) {
     public String url() {
       return scheme + "://" + (host.indexOf(':') < 0 ? host : "[" + host + "]") + ":" + port;
     }
   }
 
-  /** Where clients connect: https first. */
+  /** Returns the client endpoints, https first. */
   public List<Place> clients() throws IOException {
     return find("etcd-client");
   }
 
-  /** The same as URLs. Unless {@code insecure}, only encrypted ones; {@code warnings} gets a line for each other. */
+  /** Returns the client URLs. Unless {@code insecure}, it skips each plain HTTP URL with a warning. */
   public List<String> clientUrls(boolean insecure, Consumer<String> warnings) throws IOException {
     var urls = new ArrayList<String>();
     for (var place : clients()) {
@@ -36,12 +36,12 @@ public record Discovery(String domain, String suffix) {
     return urls;
   }
 
-  /** Where members connect to each other. */
+  /** Returns the peer endpoints, https first. */
   public List<Place> peers() throws IOException {
     return find("etcd-server");
   }
 
-  /** One kind of record is enough. */
+  /** Fails only if there are records neither for https nor for http. */
   private List<Place> find(String service) throws IOException {
     var found = new ArrayList<Place>();
     var failures = new ArrayList<String>();

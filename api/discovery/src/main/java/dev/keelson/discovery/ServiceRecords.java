@@ -13,8 +13,8 @@ import javax.naming.NamingException;
 import javax.naming.directory.InitialDirContext;
 
 /**
- * SRV records (RFC 2782), from the name servers of this machine. Java's own client for DNS is enough, and needs no jar
- * that every start of etcdctl would have to open.
+ * Looks up SRV records (RFC 2782). The JDK's DNS client is sufficient, and needs no jar that every start of etcdctl
+ * would have to open.
  */
 final class ServiceRecords {
   private static final Map<String, String> SETTINGS = Map.of(
@@ -24,17 +24,17 @@ final class ServiceRecords {
 
   private ServiceRecords() {}
 
-  /** A host, without the dot at its end, and its port. */
+  /** A host, without the trailing dot, and its port. */
   record Target(int priority, String host, int port) {
-    /** Priority, weight, port, host. */
+    /** Parses "priority weight port host". */
     static Target parse(String text) {
       var parts = text.split(" ", -1);
       return new Target(Integer.parseInt(parts[0]), parts[3].replaceFirst("\\.$", ""), Integer.parseInt(parts[2]));
     }
   }
 
-  /** In the order of their priority. There is at least one. */
-  @SuppressWarnings("BanJNDI") // the provider for DNS gives texts only, and makes no objects from what it receives
+  /** Returns at least one target, sorted by priority. */
+  @SuppressWarnings("BanJNDI") // the DNS provider returns only strings, and deserializes nothing
   static List<Target> of(String name) throws IOException {
     try {
       var settings = new Properties();

@@ -18,7 +18,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Determines this member's identity: from the data directory, or for a new one from the flags. If there is data, the
+ * Determines this member's identity from the data directory or, for a new member, from the flags. If there is data, the
  * {@code --initial-...} flags are ignored, as in etcd: addresses change, and service units keep the flags of the first
  * start. Without data, {@code --force-new-cluster} is ignored. With data, an interrupted start with that flag is
  * completed.
@@ -91,7 +91,7 @@ record Boot(Identity identity, ReplicaSettings.Start start) {
         : listed(settings);
   }
 
-  /** As {@code --initial-cluster} says. Without that flag, this member is the only one. */
+  /** Returns the members listed in {@code --initial-cluster}, or only this member if the flag is not set. */
   private static Bootstrap listed(Settings settings) {
     ClusterSettings cluster = settings.cluster();
     return new Bootstrap(

@@ -16,12 +16,12 @@ import java.util.stream.Stream;
  * @param isLearner whether this member has no vote
  */
 record CallChecks(Auth auth, BooleanSupplier isLearner, RecoveryRequired recovery) {
-  /** For calls from within the process, which have passed the other checks already. */
+  /** Adds the authentication and recovery checks, which also apply to calls from within the process. */
   List<ServerServiceDefinition> withChecks(Stream<ServerServiceDefinition> services) {
     return services.map(service -> ServerInterceptors.intercept(service, auth.interceptor(), recovery)).toList();
   }
 
-  /** For calls from outside. The last one is asked first. */
+  /** Adds the checks that apply only to remote calls. The last interceptor runs first. */
   List<ServerServiceDefinition> admitting(Stream<ServerServiceDefinition> services, BooleanSupplier leaderKnown) {
     var learner = new LearnerLimits(isLearner);
     var leader = new LeaderRequired(leaderKnown);

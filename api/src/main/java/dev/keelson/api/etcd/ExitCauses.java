@@ -8,10 +8,7 @@ import java.util.function.BiConsumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Is notified when the process has to exit by itself: something broke, or the cluster has removed this member. Any
- * thread.
- */
+/** Records the first reason why the process must exit: a fatal error or this member's removal. Thread-safe. */
 final class ExitCauses implements FaultHandler, LeadershipListener {
   private static final Logger LOG = LoggerFactory.getLogger(ExitCauses.class);
 

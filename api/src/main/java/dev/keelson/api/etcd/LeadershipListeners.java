@@ -4,11 +4,11 @@ import dev.keelson.raft.LeadershipListener;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** Passes changes of leadership on to several listeners, one after the other. */
+/** Passes leadership changes to several listeners in order, on the notifying thread. Thread-safe. */
 final class LeadershipListeners implements LeadershipListener {
   private final List<LeadershipListener> listeners = new CopyOnWriteArrayList<>();
 
-  /** Before the replica is started. */
+  /** Must be called before the replica starts. */
   void add(LeadershipListener listener) {
     listeners.add(listener);
   }

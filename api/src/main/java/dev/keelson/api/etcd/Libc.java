@@ -6,31 +6,27 @@ import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 import java.lang.invoke.MethodHandle;
 
-/** Functions of the C library that Java does not offer. Linux. */
+/** Calls functions of the Linux C library that Java does not offer. */
 final class Libc {
   private static final int THREAD = 0; // PRIO_PROCESS, which on Linux means one thread
 
   private Libc() {}
 
-  /**
-   * Ends this process by a signal, with the default action.
-   *
-   * <p>Returns if that is not possible here.
-   */
+  /** Terminates this process with the signal's default action. Returns if the platform does not support it. */
   static void endBy(int signal) {
     try {
       MethodHandle handling = function("signal",
           FunctionDescriptor.of(ValueLayout.ADDRESS, ValueLayout.JAVA_INT, ValueLayout.ADDRESS));
       MethodHandle kill = function("kill",
           FunctionDescriptor.of(ValueLayout.JAVA_INT, ValueLayout.JAVA_INT, ValueLayout.JAVA_INT));
-      Object _ = handling.invoke(signal, MemorySegment.NULL); // the default: it ends the process
+      Object _ = handling.invoke(signal, MemorySegment.NULL); // SIG_DFL
       Object _ = kill.invoke((int) ProcessHandle.current().pid(), signal);
     } catch (Throwable elsewhere) { // whatever a method handle throws
       return;
     }
   }
 
-  /** Gives a thread a priority that many steps below that of this process, or leaves it if that is not possible. */
+  /** Sets a thread's nice value to that of the process plus {@code steps}, if the platform supports it. */
   static void lowerPriority(int thread, int steps) {
     try {
       var ints = FunctionDescriptor.of(ValueLayout.JAVA_INT, ValueLayout.JAVA_INT, ValueLayout.JAVA_INT);

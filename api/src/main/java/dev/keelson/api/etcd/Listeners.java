@@ -28,7 +28,7 @@ import java.util.stream.Stream;
 /** Opens the ports for clients, and separate ones for metrics if configured. */
 record Listeners(
     ClientSettings client, Optional<PortTls> tls, Operations operations, Executor readers, Closer parts) {
-  /** Within the two seconds that a stop may take. */
+  /** The time that running calls get to finish. The whole shutdown may take two seconds. */
   private static final Duration GRACE = Duration.ofMillis(400);
 
   HttpServer forClients(List<ServerServiceDefinition> services, Map<String, HttpHandler> apis, BrowserRules web)
@@ -39,7 +39,7 @@ record Listeners(
         limits(HttpServerLimits.DEFAULT.loops()), operations.calls(), readers));
   }
 
-  /** There are no gRPC calls, and one event loop is enough for scrapers and probes. */
+  /** Opens the metrics ports. One event loop is enough for scrapers and probes. */
   void forMetrics() throws IOException {
     List<ListenAddress> listenAddresses = listenAddresses(client.metricsPlaces(), client.sockets().metrics());
     if (!listenAddresses.isEmpty()) {

@@ -63,7 +63,7 @@ public final class Main {
     new Program(settings).run();
   }
 
-  /** {@code --discovery-password=x}, or the word behind it. {@code --discovery-user} may include a password too. */
+  /** Masks the values of {@code --discovery-password} and {@code --discovery-user}, which may include a password. */
   static List<String> withoutPasswords(List<String> arguments) {
     var shown = new ArrayList<String>();
     boolean secret = false;

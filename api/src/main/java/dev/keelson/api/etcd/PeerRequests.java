@@ -7,9 +7,12 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
 
-/** Calls what other members {@linkplain MemberReports#serve serve}, with the certificate of one that need not run. */
+/**
+ * Calls the {@linkplain MemberReports#serve peer endpoints} of other members. Uses the local member's peer certificate,
+ * even if that member is not running.
+ */
 public record PeerRequests(Settings settings) {
-  /** The body of the response; empty if that member does not serve the path. Blocks. */
+  /** Returns the response body, or empty if the member does not serve the path. Blocks. */
   public Optional<String> post(String peerUrl, String path, Duration timeout) throws IOException {
     var response = PageClient.post(peerUrl, path, SecurePorts.open(settings).peers().map(tls -> tls), timeout)
         .split("\r\n\r\n", 2);

@@ -17,11 +17,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.spi.LoggingEventBuilder;
 
-/** The life of the process: from the lock on the data directory to the exit code. */
+/**
+ * Runs a member as a standalone process, from start to exit code. The main thread starts the member and waits for a
+ * fault. The shutdown hook "stop" closes it.
+ */
 final class Program {
   private static final Logger LOG = LoggerFactory.getLogger(Program.class);
 
-  /** A supervisor that sent SIGTERM waits for us; what is not closed by then is safe on disk anyway. */
+  /** Bounds the shutdown, since the supervisor is waiting. Acknowledged writes are on disk in any case. */
   private static final Duration STOP_MAX = Duration.ofMillis(1_800);
 
   private static final int FAILED = 1;
@@ -76,7 +79,7 @@ final class Program {
     LOG.atInfo().addKeyValue("traffic", "grpc+http").addKeyValue("address", text).log(what);
   }
 
-  /** As etcd, which ends without complaint. */
+  /** Exits with code 0, as a removed etcd member does. */
   private static void leave() {
     LOG.error(ExitCauses.EXPELLED);
     LOG.warn("data-dir used by this member must be removed");

@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * One member of a cluster in this process. It serves etcd's ports, and offers direct access to other code in the
- * process. Closing it stops the member.
+ * process. Closing it stops the member. Thread-safe.
  */
 public final class RunningMember implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(RunningMember.class);
@@ -51,7 +51,7 @@ public final class RunningMember implements AutoCloseable {
     return start(settings, Reservation.NONE, fault);
   }
 
-  /** The same for a program that keeps keys of its own in the store. */
+  /** Starts a member for a program that reserves keys of its own in the store. */
   public static RunningMember start(Settings settings, Reservation reservation, BiConsumer<String, Throwable> fault)
       throws DirectoryException, IOException {
     var exitCauses = new ExitCauses();
@@ -132,7 +132,7 @@ public final class RunningMember implements AutoCloseable {
     return server.format();
   }
 
-  /** What the console shows of the store, for a program that authorizes the requests itself. */
+  /** Returns the console's store routes, for a program that authorizes the requests itself. */
   public StoreRoutes routes() {
     return server.routes();
   }
@@ -147,17 +147,16 @@ public final class RunningMember implements AutoCloseable {
     return server.ready();
   }
 
-  /** Where etcd's clients connect, and how. */
   List<ListenAddress> clientListeners() {
     return server.clientListeners();
   }
 
-  /** Where etcd's clients connect by TCP. */
+  /** Returns the TCP addresses of the client listeners. */
   public List<InetSocketAddress> clientAddresses() {
     return server.clientAddresses();
   }
 
-  /** Idempotent. Waits for what is under way, a second or two. */
+  /** Stops the member, waiting up to about two seconds for running work. Idempotent. */
   @Override
   public void close() {
     parts.close();

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 
 /** TLS for a member's ports, if their URLs use it. */
 record SecurePorts(Optional<PortTls> clients, Optional<PortTls> peers) {
-  /** Where etcd keeps certificates of its own making. */
+  /** The directory in which etcd keeps its self-signed certificates. */
   private static final String FIXTURES = "fixtures";
 
   static SecurePorts open(Settings settings) throws IOException {

@@ -13,9 +13,9 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * One running member.
+ * The parts of a running member that {@link RunningMember} exposes.
  *
- * @param ready completes when it has published itself to the cluster
+ * @param ready completes when the member has published its name and client URLs to the cluster
  */
 record Server(
     HttpServer server, LocalKv kv, LocalMembers members, MemberReports reports, ClusterFormat format,

@@ -39,7 +39,7 @@ import java.util.Random;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
-/** The gRPC services of one member, and which of them are available within the process. */
+/** Creates the gRPC services of a member and the in-process {@link LocalKv}. Immutable after construction. */
 final class Services implements AutoCloseable {
   private final List<ServerServiceDefinition> all;
   private final LocalKv local;

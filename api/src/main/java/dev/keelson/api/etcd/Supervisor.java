@@ -7,11 +7,11 @@ import java.util.Map;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Reports the state of the process to whoever has started it, as systemd and shells expect. */
+/** Reports the state of the process to its parent, as systemd and shells expect. */
 public record Supervisor(Map<String, String> environment) {
   private static final Logger LOG = LoggerFactory.getLogger(Supervisor.class);
 
-  /** Units of {@code Type=notify} wait for it. */
+  /** Notifies systemd of readiness, which units of {@code Type=notify} wait for. */
   public void ready() {
     String socket = environment.getOrDefault("NOTIFY_SOCKET", "");
     if (!socket.isEmpty()) {

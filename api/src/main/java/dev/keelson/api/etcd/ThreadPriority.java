@@ -14,7 +14,7 @@ final class ThreadPriority {
   /** The thread's name as truncated by Linux. */
   private static final String OPTIMIZING_COMPILER = "C2 CompilerThre";
 
-  /** Beside a busy thread, it gets a tenth of a core. */
+  /** The increase of the nice value. Competing with a busy thread, the compiler then gets a tenth of a core. */
   private static final int STEPS = 10;
 
   private static final Path THREADS = Path.of("/proc/self/task");
@@ -45,7 +45,7 @@ final class ThreadPriority {
     }
   }
 
-  /** Empty if the thread has just ended, which shows when its name is opened or when it is read. */
+  /** Returns the thread's name, or an empty string if the thread has just exited. */
   private static String name(Path thread) {
     try {
       return Files.readString(thread.resolve("comm")).strip();

@@ -87,9 +87,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 
-/** Creates and connects a member's parts: store → replica → their listeners → services → HTTP server. */
+/**
+ * Creates and connects a member's parts in this order: store, replica, their listeners, services, HTTP server. Only the
+ * thread that starts the member uses it.
+ */
 final class Wiring {
-  /** Enough for a usual store. A large one, or a silent peer, must not delay the start. */
+  /** Limits the wait for the initial corruption check, so a large store or a silent peer cannot delay the start. */
   private static final long FIRST_CHECK_WAIT_MILLIS = 2_000;
 
   private final Settings settings;
@@ -127,12 +130,12 @@ final class Wiring {
     return serve(replicated, readers);
   }
 
-  /** The store, the replica that applies entries to it, and all that listens to one of them. */
+  /** The store, the replica that applies entries to it, and their listeners. */
   private record Replicated(Store store, RatisReplica replica, TimedApplier applier, WatchHub hub, TreeHub treeHub,
       LeaseKeeper keeper, MembershipUpdates members, Accounts accounts, AuthTree authTree, LeaderTracker leader,
       ClusterVersion version) {}
 
-  /** Nothing is applied, and nobody is notified, before {@link #startReplication}. */
+  /** Nothing is applied, and no listener is notified, before {@link #startReplication}. */
   private Replicated build(Readers readers) throws IOException {
     Readers history = parts.add(new Readers("history", Limits.HISTORY_THREADS));
     var commits = new CommitListeners();
@@ -219,7 +222,7 @@ final class Wiring {
   }
 
   private CatchUp catchUp(Backend backend) {
-    // Requests that have waited go on on a reader, not on the replica's loop.
+    // Waiting requests resume on a reader thread, not on the replica's loop.
     var catchUp =
         new CatchUp(backend.replica()::status, () -> backend.reads().linearizable(() -> true), time::monotonicNanos);
     if (Publisher.isPublished(backend.store(), identity.memberId())) {
@@ -345,7 +348,7 @@ final class Wiring {
     return RatisReplica.open(replicaSettings, dependencies, time, random.split());
   }
 
-  /** The store knows the members once they are in the log; before that the identity does. */
+  /** Returns the members from the store or, until the log has them, from the identity. */
   private List<Member> members(Store store) {
     try (View view = store.view()) {
       List<Member> known = view.members().isEmpty() ? identity.members() : view.members();

@@ -9,7 +9,7 @@ import io.grpc.StatusRuntimeException;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 
-/** Maps refusals of the store and failures of the cluster to etcd's errors. Nothing else does. */
+/** Maps refusals of the store and failures of the cluster to etcd's errors. All such mapping is here. */
 public final class Errors {
   private Errors() {}
 

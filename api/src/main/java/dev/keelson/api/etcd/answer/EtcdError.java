@@ -22,7 +22,7 @@ public enum EtcdError {
 
   COMPACTED(Status.Code.OUT_OF_RANGE, "mvcc: required revision has been compacted"),
   FUTURE_REVISION(Status.Code.OUT_OF_RANGE, "mvcc: required revision is a future revision"),
-  /** This error and the next two are not etcd's, which does not limit its memory. */
+  /** This error and the next two do not exist in etcd, which does not limit its memory. */
   ANSWER_TOO_LONG(Status.Code.RESOURCE_EXHAUSTED, "response does not fit into memory: request fewer keys"),
   DONE_UNANSWERED(Status.Code.RESOURCE_EXHAUSTED,
       "request was applied, but its response does not fit into memory: request fewer keys, or omit their values"),
@@ -101,7 +101,7 @@ public enum EtcdError {
     return code.toStatus().withDescription(text);
   }
 
-  /** The whole sentence, as it is on the wire. */
+  /** Returns the message as sent to clients, with its prefix. */
   public String text() {
     return text;
   }

@@ -6,10 +6,10 @@ import java.util.function.LongSupplier;
 /**
  * Creates the response headers of this member.
  *
- * @param term the current Raft term; asked once for each header, so it must be cheap
+ * @param term the current Raft term; called once for each header, so it must be cheap
  */
 public record Headers(long clusterId, long memberId, LongSupplier term) {
-  /** All four fields: what most answers carry. */
+  /** Returns a full header, which most responses have. */
   public ResponseHeader at(long revision) {
     return ResponseHeader.newBuilder()
         .setClusterId(clusterId)
@@ -19,12 +19,12 @@ public record Headers(long clusterId, long memberId, LongSupplier term) {
         .build();
   }
 
-  /** Without a revision: membership answers. */
+  /** Returns a header without a revision, for membership responses. */
   public ResponseHeader plain() {
     return at(0);
   }
 
-  /** The revision alone: answers nested in a transaction's. */
+  /** Returns a header with only the revision, for responses nested in a transaction's response. */
   public static ResponseHeader nested(long revision) {
     return ResponseHeader.newBuilder().setRevision(revision).build();
   }

@@ -4,7 +4,7 @@ package dev.keelson.api.etcd.answer;
 public final class ServerVersion {
   public static final String SERVER = "3.7.1";
   public static final String MINOR = "3.7";
-  /** What the releases before data format 3 report, and so the only target of a downgrade. */
+  /** The version that releases before data format 3 report, and so the only downgrade target. */
   public static final String PREVIOUS_MINOR = "3.6";
 
   private ServerVersion() {}

@@ -1,7 +1,7 @@
 /**
- * What all responses of the etcd API have in common: header, error texts and codes, version.
+ * The parts common to all responses of the etcd API: header, error messages and codes, and version.
  *
- * <p>Enter at {@link dev.keelson.api.etcd.answer.EtcdError} and {@link dev.keelson.api.etcd.answer.Headers}. Everything
+ * <p>Start at {@link dev.keelson.api.etcd.answer.EtcdError} and {@link dev.keelson.api.etcd.answer.Headers}. Everything
  * here is immutable.
  *
  * <p>Must not know: a particular service, Netty's channels, the store's engine.

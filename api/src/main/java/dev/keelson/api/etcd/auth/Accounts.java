@@ -11,7 +11,7 @@ public final class Accounts implements CommitListener {
   private final Store store;
   private final AtomicReference<AuthState> now;
 
-  /** Reads what there is, so nothing may be applied before it listens. */
+  /** Reads the current state. No entry may be applied until this is registered as a commit listener. */
   public Accounts(Store store) {
     this.store = store;
     this.now = new AtomicReference<>(read(store));

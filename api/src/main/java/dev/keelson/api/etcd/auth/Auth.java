@@ -40,7 +40,7 @@ public final class Auth implements AutoCloseable {
   /**
    * Creates the parts and connects them.
    *
-   * @throws IOException when a key for tokens cannot be read, with its name
+   * @throws IOException if a token key cannot be read
    */
   public static Auth open(
       AuthSettings settings, Reservation reservation, Accounts accounts, Backend backend, StaleCalls stale,
@@ -73,7 +73,6 @@ public final class Auth implements AutoCloseable {
     return new JwtTokens(JwtKeys.read(algorithm, options), algorithm, lifetime, time);
   }
 
-  /** {@code etcdserverpb.Auth}. */
   public ServerServiceDefinition service() {
     return service;
   }
@@ -83,22 +82,18 @@ public final class Auth implements AutoCloseable {
     return interceptor;
   }
 
-  /** For users of the v2 API. */
   public Passwords passwords() {
     return passwords;
   }
 
-  /** For HTTP endpoints that are not gRPC services. */
   public RootRights rootRights() {
     return rootRights;
   }
 
-  /** For HTTP endpoints that are not gRPC services. */
   public RemoteGuard remoteGuard() {
     return remoteGuard;
   }
 
-  /** For the console. */
   public Logins logins() {
     return logins;
   }

@@ -32,10 +32,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** Authenticates every call while authentication is enabled, and applies the {@link RemoteGuard}. */
+/** Authenticates every call while authentication is enabled, and applies the {@link RemoteGuard}. Thread-safe. */
 public final class AuthInterceptor implements ServerInterceptor, WatchAuthorizer, RenewalCheck {
   /**
-   * Services that check permissions themselves: locks and elections consist of calls that are checked for the same
+   * Services that need no check here. Locks and elections consist of inner calls, which are checked for the same
    * caller. Health needs no permission.
    */
   private static final Set<String> PASSED_SERVICES = Set.of(
@@ -89,7 +89,9 @@ public final class AuthInterceptor implements ServerInterceptor, WatchAuthorizer
     return new PermittedCall<>(call, next.startCall(inner, headers), request -> check(request, headers, connection));
   }
 
-  /** Only if the accounts have changed: a token may expire while a large snapshot is written. */
+  /**
+   * Repeats the check only if the accounts have changed, since a token may expire while a large snapshot is written.
+   */
   private Supplier<CompletableFuture<Void>> checkAgain(Metadata headers, Attributes connection) {
     var admitted = accounts.now();
     return () -> accounts.now().equals(admitted)
@@ -146,7 +148,7 @@ public final class AuthInterceptor implements ServerInterceptor, WatchAuthorizer
         || PASSED_METHODS.contains(method.getFullMethodName());
   }
 
-  /** A stream that any authenticated user may open. Its service has each request checked. */
+  /** Starts a stream for any authenticated user. Its service checks each request separately. */
   private <Q, A> ServerCall.Listener<Q> identified(
       ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
     Optional<EtcdError> refusal = refusal(identification.caller(headers, call.getAttributes()));
@@ -187,7 +189,7 @@ public final class AuthInterceptor implements ServerInterceptor, WatchAuthorizer
     });
   }
 
-  /** Reasons are worded as Go words a status, which clients search for the part they know. */
+  /** Returns the check for watch ranges. Refusals use Go's format of a gRPC status, which clients match against. */
   @Override
   public Function<KeyRange, Optional<String>> of(Metadata headers, Attributes connection) {
     return range -> {

@@ -22,8 +22,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
 /**
- * {@code etcdserverpb.Auth}: enables and disables authentication and issues tokens; {@link Users} and {@link Roles}
- * have the other methods.
+ * Implements {@code etcdserverpb.Auth}: enables and disables authentication and issues tokens. Thread-safe.
+ * {@link Users} and {@link Roles} have the other methods.
  */
 final class AuthService {
   private static final int SECRET_BYTES = 32;
@@ -55,13 +55,13 @@ final class AuthService {
     return service.build();
   }
 
-  /** Replicates it; the header is that of the answer. */
+  /** Replicates the command and returns the response header. */
   CompletableFuture<ResponseHeader> change(AuthCommand command) {
     return backend.proposals().submit(new Command.Auth(command))
         .thenApply(reply -> backend.headers().at(reply.revision()));
   }
 
-  /** Looks at users and roles once this member has all that was acknowledged anywhere. */
+  /** Reads users and roles linearizably. */
   <A> CompletableFuture<A> look(Function<AuthState, A> look) {
     return backend.reads().confirmed().thenApply(_ -> look.apply(accounts.now()));
   }

@@ -4,11 +4,11 @@ import dev.keelson.api.etcd.answer.EtcdError;
 
 /** The authenticated sender of a request. */
 sealed interface Caller {
-  /** Whether there is such a user is another question. */
+  /** A caller with a verified name. The user need not exist. */
   record Named(String user) implements Caller {}
 
   record Unknown(EtcdError why) implements Caller {}
 
-  /** This member has to catch up before it can say. */
+  /** A caller whose token this member can verify only after catching up. */
   record Later() implements Caller {}
 }

@@ -8,7 +8,7 @@ public sealed interface Credentials {
 
   record Token(String token) implements Credentials {}
 
-  /** Its key's holder has shown it; whether names in certificates count is the operator's choice. */
+  /** A verified client certificate. Its common name identifies a user only with {@code --client-cert-auth}. */
   record Certificate(X509Certificate certificate) implements Credentials {}
 
   record None() implements Credentials {}

@@ -10,10 +10,10 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Queues the events of a call until its service may start, and then passes them on. Any thread. */
+/** Queues the events of a call until its service may start, and then passes them on. Thread-safe. */
 final class DeferredListener<Q> extends ServerCall.Listener<Q> {
   private final SynchronizationContext events;
-  /** Owned by {@link #events}, as is the service. */
+  /** This list and {@link #service} are accessed only within {@link #events}. */
   private final List<Consumer<ServerCall.Listener<Q>>> early = new ArrayList<>();
   private ServerCall.@Nullable Listener<Q> service;
 
@@ -21,7 +21,7 @@ final class DeferredListener<Q> extends ServerCall.Listener<Q> {
     events = new SynchronizationContext((_, broken) -> call.close(Errors.status(broken), new Metadata()));
   }
 
-  /** Comes once. */
+  /** Starts the service and replays the queued events. Must be called only once. */
   void begin(Supplier<ServerCall.Listener<Q>> start) {
     events.execute(() -> {
       var begun = start.get();

@@ -14,7 +14,7 @@ import javax.net.ssl.SSLSession;
 /**
  * Finds the user of a call: by its token, or otherwise by the common name of its certificate.
  *
- * @param certificates whether names in certificates count ({@code --client-cert-auth})
+ * @param certificates whether a certificate's common name identifies a user ({@code --client-cert-auth})
  */
 record Identification(Accounts accounts, Tokens tokens, boolean certificates) {
   private static final Metadata.Key<String> TOKEN = Metadata.Key.of("token", Metadata.ASCII_STRING_MARSHALLER);

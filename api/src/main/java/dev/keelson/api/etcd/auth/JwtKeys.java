@@ -25,14 +25,14 @@ import java.util.Optional;
 /**
  * The keys that sign and verify tokens.
  *
- * @param signer empty for a member that only reads tokens
+ * @param signer empty for a member that only verifies tokens
  */
 record JwtKeys(Optional<JWSSigner> signer, JWSVerifier verifier) {
   private static final String PRIVATE = "priv-key";
   private static final String PUBLIC = "pub-key";
 
   /**
-   * From the files that {@code --auth-token} names. A private key is enough for both.
+   * Reads the key files named in {@code --auth-token}. A private key is enough to both sign and verify.
    *
    * @throws IOException when there is no key, or none that fits the algorithm or the other key
    */

@@ -44,7 +44,7 @@ record KeyRules(Store store, Reads reads, BiPredicate<Kind, KeyRange> permits) {
     });
   }
 
-  /** Needs no leader, but misses keys that this member does not have yet. */
+  /** Whether the caller may write the lease's keys. Needs no leader, but misses keys that this member lacks. */
   CompletableFuture<Boolean> writesKnownAttached(long lease) {
     return reads.serializable(() -> isPermitted(lease, Kind.WRITE));
   }
@@ -58,7 +58,7 @@ record KeyRules(Store store, Reads reads, BiPredicate<Kind, KeyRange> permits) {
     });
   }
 
-  /** A key that comes to a lease may end with the others there, so one must have a right to all of them. */
+  /** Attaching a key to a lease requires write permission on all keys of that lease, since they expire together. */
   private CompletableFuture<Boolean> writesAttached(Stream<PutRequest> puts) {
     var leases = puts.map(PutRequest::getLease).filter(lease -> lease != 0).distinct().toList();
     if (leases.isEmpty()) {
@@ -72,7 +72,7 @@ record KeyRules(Store store, Reads reads, BiPredicate<Kind, KeyRange> permits) {
     return reads.linearizable(() -> isPermitted(lease, kind));
   }
 
-  /** On a reader. */
+  /** Runs on a reader thread. */
   private boolean isPermitted(long lease, Kind kind) {
     try (View view = store.view()) {
       return view.leaseKeys(lease).stream().allMatch(key -> permits.test(kind, KeyRange.single(key)));

@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Recognizes the administrators of this machine among the clients of a member (decision 0049). Any thread. */
+/** Recognizes the administrators of this machine among the clients of a member (decision 0049). Thread-safe. */
 public final class LocalClients implements OwnerQueries.Check {
   private final OwnAddresses addresses = new OwnAddresses();
   private final SocketOwners owners = new SocketOwners(Administrators.SELF)

@@ -8,7 +8,7 @@ import java.util.concurrent.CompletableFuture;
 
 /**
  * Lets code in this process verify a user once and then call the services as that user. A token would not do: it
- * expires after minutes, and a JWT with every change of any role. Any thread.
+ * expires after minutes, and a JWT also expires when any role changes. Thread-safe.
  */
 public final class Logins {
   /** The user of an in-process call. No connection has this attribute, so clients cannot set it. */

@@ -10,7 +10,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Tells whether an address belongs to this machine. Any thread. */
+/** Tests whether an address belongs to this machine. Thread-safe. */
 final class OwnAddresses implements Predicate<InetAddress> {
   /** Listing the interfaces is too slow for each call, and a virtual address can move to another machine. */
   private static final long AGE_NANOS_MAX = Duration.ofSeconds(1).toNanos();
@@ -34,7 +34,7 @@ final class OwnAddresses implements Predicate<InetAddress> {
     return listing.addresses().contains(address);
   }
 
-  /** Without link-local addresses: a machine on another link may have the same one. */
+  /** Omits link-local addresses, because a machine on another link may have the same address. */
   private static Set<InetAddress> list() {
     try {
       return NetworkInterface.networkInterfaces().flatMap(NetworkInterface::inetAddresses)

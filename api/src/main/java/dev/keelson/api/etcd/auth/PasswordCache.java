@@ -7,8 +7,8 @@ import java.util.concurrent.atomic.AtomicReferenceArray;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A cache of passwords that were correct before. Clients of the v2 API send their password with every request, and
- * bcrypt would use a whole core for that.
+ * A thread-safe cache of verified passwords. Clients of the v2 API send their password with every request, and bcrypt
+ * would use a whole core for that.
  *
  * <p>The key is a digest of the password and its bcrypt hash, which contains the salt. Several keys share a slot, and
  * the newest one is kept. A changed password has another hash, so old entries no longer match.
@@ -22,7 +22,7 @@ final class PasswordCache {
   /** The cache key for this password and hash. */
   static byte[] proof(byte[] password, String hash) {
     var digest = Sha256.newDigest();
-    digest.update(hash.getBytes(StandardCharsets.UTF_8)); // all of one length, so nothing has to part the two
+    digest.update(hash.getBytes(StandardCharsets.UTF_8)); // hashes have a fixed length, so no separator is needed
     return digest.digest(password);
   }
 

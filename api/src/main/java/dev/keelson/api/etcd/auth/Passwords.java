@@ -9,14 +9,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.bouncycastle.crypto.generators.OpenBSDBCrypt;
 
-/** Hashes passwords with bcrypt, as etcd does. Since bcrypt is slow on purpose, it runs on a thread of its own. */
+/** Hashes passwords with bcrypt, as etcd does. Thread-safe. Bcrypt is slow, so it runs on the thread "password". */
 public final class Passwords implements AutoCloseable {
   private static final int SALT_BYTES = 16;
 
-  /** Bcrypt uses no more; further characters of a password are ignored. */
+  /** Bcrypt ignores the rest of a longer password. */
   private static final int PASSWORD_BYTES_MAX = 72;
 
-  /** The queue of passwords: a minute of work. Further requests are rejected, since no client waits longer. */
+  /** The queue limit, about a minute of work. Further requests are rejected, since no client waits longer. */
   private static final int WAITING_MAX = 1_000;
 
   private static final CompletableFuture<Boolean> YES = CompletableFuture.completedFuture(true);
@@ -26,12 +26,13 @@ public final class Passwords implements AutoCloseable {
   private final Readers thread = new Readers("password", 1, WAITING_MAX);
   private final PasswordCache proven = new PasswordCache();
 
-  /** @param cost each more doubles the time */
+  /**
+   * @param cost the bcrypt cost; each increment doubles the time
+   */
   Passwords(int cost) {
     this.cost = cost;
   }
 
-  /** What to keep of a password. */
   public CompletableFuture<String> hash(String password) {
     return later(() -> {
       byte[] salt = new byte[SALT_BYTES];
@@ -40,14 +41,14 @@ public final class Passwords implements AutoCloseable {
     });
   }
 
-  /** Whether the hash was made of this password. One that was right before is known at once. */
+  /** Whether the password matches the hash. Completes at once for a cached password. */
   public CompletableFuture<Boolean> fits(String password, String hash) {
     byte[] proof = PasswordCache.proof(bytes(password), hash);
     if (proven.has(proof)) {
       return YES;
     }
     return later(() -> {
-      // A client that has just come often sends many requests at once: the first one proves it for all.
+      // A new client often sends many requests at once, and the first one fills the cache for the rest.
       boolean fits = proven.has(proof) || OpenBSDBCrypt.checkPassword(hash, bytes(password));
       if (fits) {
         proven.add(proof);

@@ -28,9 +28,12 @@ import java.util.concurrent.Future;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Enforces a {@link Reservation}, whether or not users are enabled. Requests that are not listed are refused. */
+/**
+ * Enforces a {@link Reservation} on clients without TLS, whether or not authentication is enabled. Request types that
+ * are not listed here are refused. Thread-safe.
+ */
 public final class RemoteGuard {
-  /** Begins as etcd's error does, which clients search for. */
+  /** Starts with etcd's error message, which clients match against. */
   public static final String REFUSAL = EtcdError.PERMISSION_DENIED.text() + ": over http://, only root and the server's"
       + " own user, on its machine and outside containers, can bypass the permissions of Kubernetes; use sudo there,"
       + " use an https:// client URL, or start the server with --insecure-client-urls";
@@ -38,7 +41,10 @@ public final class RemoteGuard {
 
   private static final Logger LOG = LoggerFactory.getLogger(RemoteGuard.class);
   private static final CompletableFuture<Boolean> YES = CompletableFuture.completedFuture(true);
-  /** The check of a lease reads all its keys. After so many, a lookup that ends them for an administrator pays off. */
+  /**
+   * Each lease check reads all keys of the lease. After this many, it is cheaper to look up whether the client is an
+   * administrator, who needs no checks.
+   */
   private static final int LEASE_CHECKS_BEFORE_LOOKUP = 100;
 
   /** One thread, which exits when idle. Each connection queues at most one task. */
@@ -59,7 +65,7 @@ public final class RemoteGuard {
     return socket != null && !socket.isAdministrator();
   }
 
-  /** Takes milliseconds the first time for a connection, so it is only for requests that need it. Never fails. */
+  /** Whether the client may use reserved keys. The first call for a connection takes milliseconds. Never fails. */
   public CompletableFuture<Boolean> hasFullAccess(Attributes connection) {
     var socket = prefixes.isEmpty() ? null : connection.get(CallContext.PLAIN_SOCKET);
     return socket == null ? YES : socket.check(this::isAdministrator, lookups);
@@ -102,7 +108,9 @@ public final class RemoteGuard {
     });
   }
 
-  /** Not among them: a compaction ends the watches of reserved keys, and hashes let a client test guessed values. */
+  /**
+   * Compaction and hashes are not harmless: they cancel watches of reserved keys, or let a client test guessed values.
+   */
   private static boolean isHarmless(Object request) {
     return switch (request) {
       case LeaseGrantRequest _, LeaseTimeToLiveRequest _, LeaseLeasesRequest _, MemberListRequest _, StatusRequest _,

@@ -4,11 +4,11 @@ import dev.keelson.serving.owner.OwnerQueries;
 import java.util.List;
 
 /**
- * The keys of a program that runs a member in its own process and has its own permissions for them. Of the clients
- * that connect without TLS, only administrators can use these keys and administer the member.
+ * The keys of a program that runs a member in its own process and has its own permissions for them. Of the clients that
+ * connect without TLS, only administrators can use these keys and administer the member.
  *
- * @param prefixes of the reserved keys; without any, no client is restricted
- * @param clients called at most once for each connection, unless it fails
+ * @param prefixes the prefixes of the reserved keys; if empty, no client is restricted
+ * @param clients recognizes administrators; called at most once for each connection, unless it fails
  * @param refusesForeignPages whether web pages of other origins and hosts are refused unless flags allow them
  */
 public record Reservation(List<String> prefixes, OwnerQueries.Check clients, boolean refusesForeignPages) {

@@ -6,7 +6,10 @@ import io.grpc.ForwardingServerCallListener;
 import io.grpc.ServerCall;
 import org.jspecify.annotations.Nullable;
 
-/** Holds back a stream's first request to watch reserved keys until the guard knows who the client is. */
+/**
+ * Delays a stream's first request to watch reserved keys until the guard has identified the client. The transport calls
+ * it serially; delayed events resume on the guard's thread.
+ */
 final class ReservedWatches<Q> extends ForwardingServerCallListener<Q> {
   private final ServerCall<Q, ?> call;
   private final ServerCall.Listener<Q> service;

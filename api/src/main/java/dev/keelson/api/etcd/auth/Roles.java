@@ -23,7 +23,7 @@ import io.grpc.ServerServiceDefinition;
 import io.grpc.Status;
 import java.util.concurrent.CompletableFuture;
 
-/** The part of the Auth service that is about roles. */
+/** The role methods of the Auth service. */
 record Roles(AuthService auth) {
   void addTo(ServerServiceDefinition.Builder service) {
     service.addMethod(Unary.method(AuthGrpc.getRoleAddMethod(), this::add))
@@ -59,7 +59,7 @@ record Roles(AuthService auth) {
         .thenApply(header -> AuthRoleGrantPermissionResponse.newBuilder().setHeader(header).build());
   }
 
-  /** The key may only be empty where a range begins. */
+  /** The key may be empty only as the start of a range. */
   private static boolean isSound(Permission permission) {
     return permission.rangeEnd().isEmpty()
         ? !permission.key().isEmpty()

@@ -7,8 +7,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Tells whether a caller is the root user of the v3 API. The v2 API has its own users, but while authentication of the
- * v3 API is enabled, only its root may change members through v2, or enable the users of v2.
+ * Checks whether a caller is the root user of the v3 API. The v2 API has its own users, but while authentication of the
+ * v3 API is enabled, only its root may change members through v2, or enable v2 authentication. Thread-safe.
  */
 public final class RootRights {
   private static final CompletableFuture<Boolean> NO = CompletableFuture.completedFuture(false);
@@ -49,7 +49,7 @@ public final class RootRights {
         : Optional.empty();
   }
 
-  /** Hashing is slow, so it is done for those only whose rights would do. */
+  /** Hashing is slow, so the password is checked only if the user has the root role. */
   private CompletableFuture<Boolean> fits(String name, String password) {
     User user = accounts.now().users().get(name);
     return user == null || user.passwordHash().isEmpty() || !accounts.now().isRoot(name)

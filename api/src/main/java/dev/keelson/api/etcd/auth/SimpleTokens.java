@@ -16,11 +16,11 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * Tokens that expire when they are not used for a while ({@code --auth-token=simple}).
+ * Tokens that expire when they are not used for a while ({@code --auth-token=simple}). Thread-safe.
  *
  * <p>In etcd they are random, and every member remembers each of them until it restarts. Here they contain the user's
- * name and are encrypted with a secret from the replicated state. So any member can read them, also after a restart,
- * and creating one needs no log entry.
+ * name and are signed with a secret from the replicated state. So any member can verify them, also after a restart, and
+ * creating one needs no log entry.
  */
 final class SimpleTokens implements Tokens {
   private static final String SEAL = "HmacSHA256";
@@ -50,7 +50,7 @@ final class SimpleTokens implements Tokens {
       return ENCODER.encodeToString(user.getBytes(UTF_8)) + "." + since + "." + revision + "." + issuedSeconds;
     }
 
-    /** Throws IllegalArgumentException for anything else. */
+    /** Throws IllegalArgumentException if the text is malformed. */
     static Claims parse(String text) {
       String[] parts = text.split("\\.", -1);
       if (parts.length != PARTS) {
@@ -61,7 +61,9 @@ final class SimpleTokens implements Tokens {
     }
   }
 
-  /** @param idleMax how long a token lives without being used, on each member for itself */
+  /**
+   * @param idleMax how long an unused token stays valid; each member tracks use separately
+   */
   SimpleTokens(Duration idleMax, WallTime time) {
     this.idleMax = idleMax;
     this.time = time;

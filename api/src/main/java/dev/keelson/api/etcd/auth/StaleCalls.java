@@ -36,7 +36,7 @@ public record StaleCalls(CatchUp catchUp, MemberChanges changes) {
     if (catchUp.isCurrent() || !needsLeader(request)) {
       return CompletableFuture.allOf();
     }
-    // Without a majority, the objection is more helpful than a timeout.
+    // Without a majority, the reason for refusing the change is more helpful than a timeout.
     CompletableFuture<Optional<Outcome>> objection = switch (request) {
       case MemberAddRequest add -> changes.objectionToAdd(add.getIsLearner());
       case MemberRemoveRequest remove -> changes.objectionToRemove(remove.getID());
@@ -46,7 +46,7 @@ public record StaleCalls(CatchUp catchUp, MemberChanges changes) {
         .thenCompose(_ -> catchUp.confirm());
   }
 
-  /** A local read returns data that is as old as the permissions that it is checked with. */
+  /** Local reads need no leader, because their data is as old as the permissions that they are checked against. */
   private boolean needsLeader(Object request) {
     return switch (request) {
       case StatusRequest _, SnapshotRequest _ -> false;
@@ -75,7 +75,7 @@ public record StaleCalls(CatchUp catchUp, MemberChanges changes) {
     };
   }
 
-  /** A snapshot catches up if it can, so it is checked again before it is sent, on its own thread. */
+  /** Checks the permission again before a snapshot is sent, as the member may have caught up. Blocks its thread. */
   static <Q, A> ServerCall<Q, A> snapshot(ServerCall<Q, A> call, Supplier<CompletableFuture<Void>> permission) {
     return new ForwardingServerCall.SimpleForwardingServerCall<>(call) {
       @Override

@@ -17,7 +17,7 @@ import dev.keelson.store.auth.AuthState;
 import io.grpc.ServerServiceDefinition;
 import java.util.concurrent.CompletableFuture;
 
-/** The part of the Auth service that is about users. */
+/** The user methods of the Auth service. */
 record Users(AuthService auth, Passwords passwords) {
   void addTo(ServerServiceDefinition.Builder service) {
     service.addMethod(Unary.method(AuthGrpc.getUserAddMethod(), this::add))

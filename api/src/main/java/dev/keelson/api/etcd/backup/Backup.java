@@ -47,7 +47,7 @@ final class Backup {
     this.directory = directory;
   }
 
-  /** Writes {@link #FILE} into an empty directory, and what is in between. */
+  /** Writes {@link #FILE} into an empty directory, which also holds temporary files. */
   static void write(View view, Path directory) throws IOException {
     var backup = new Backup(view, directory);
     try (var channel = FileChannel.open(
@@ -96,7 +96,7 @@ final class Backup {
     bucket.put(name, message(out -> out.writeByteArray(1, key)));
   }
 
-  /** A key that the last revision deleted. If it has no events, as after a restore, any key that does not exist. */
+  /** Returns a key that the last revision deleted or, if there is none (as after a restore), any absent key. */
   private Bytes deletedKey() {
     List<Bytes> deleted = new ArrayList<>();
     var _ = view.history(view.revision(), (_, key) -> {
@@ -118,7 +118,7 @@ final class Backup {
   }
 
   private void leases(BoltWriter.Bucket bucket) throws IOException {
-    // Ids are signed here and in a list, but unsigned where rows are ordered.
+    // IDs are signed numbers, but bbolt orders rows by unsigned bytes.
     for (Lease lease : view.leases().stream().sorted(Comparator.comparing(Lease::id, Long::compareUnsigned)).toList()) {
       bucket.put(number(lease.id()), message(out -> {
         out.writeInt64(1, lease.id());

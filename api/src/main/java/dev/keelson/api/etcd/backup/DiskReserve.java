@@ -5,7 +5,7 @@ import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Aborts a snapshot before it uses the disk space that the member itself needs. One thread. */
+/** Aborts a snapshot before it uses the disk space that the member itself needs. Only the snapshot's thread uses it. */
 final class DiskReserve {
   /** Twice the free space that client writes need; below that, the member steps aside or raises NOSPACE. */
   static final long FREE_BYTES_MIN = 256L << 20;

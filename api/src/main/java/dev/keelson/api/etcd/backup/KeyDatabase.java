@@ -11,12 +11,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
-/** Writes an etcd database that has nothing but keys. They may be added in any order. One thread. */
+/** Writes an etcd database with only keys, which may be added in any order. Only its creating thread uses it. */
 public final class KeyDatabase implements AutoCloseable {
   private final Path work;
   private final RevisionSorter sorted;
 
-  /** @param directory a member's own, where its next start removes what a crash leaves of this */
+  /**
+   * @param directory a member's data directory, from which the next start removes leftover temporary files
+   */
   public KeyDatabase(Path directory) throws IOException {
     this.work = Files.createTempDirectory(directory, SnapshotMethod.PREFIX);
     this.sorted = new RevisionSorter(work);

@@ -15,20 +15,20 @@ import java.util.List;
 import java.util.PriorityQueue;
 
 /**
- * Sorts any number of key versions by revision: sorted runs are written to a file, one after the other, and merged when
- * they are read. The more there are, the less is read ahead of each, so memory does not grow with the data. One thread.
+ * Sorts any number of key versions by revision with an external merge sort. Read-ahead per run shrinks as the number of
+ * runs grows, so memory use is bounded. Only the thread that writes the backup uses it.
  */
 final class RevisionSorter implements AutoCloseable {
-  /** What a run holds, and so what is in memory while they are written. */
+  /** The size of a run, which is sorted in memory. */
   private static final long RUN_BYTES_MAX = 16 << 20;
 
-  /** What is in memory while runs are merged, as long as there are fewer than 16,000. */
+  /** The total read-ahead during the merge, as long as there are fewer than 16,000 runs. */
   private static final int AHEAD_BYTES_MAX = 16 << 20;
 
   private static final int AHEAD_OF_RUN_BYTES_MAX = 64 << 10;
   private static final int AHEAD_OF_RUN_BYTES_MIN = 1 << 10;
 
-  /** A key takes more than its bytes while it is sorted. */
+  /** The estimated heap overhead of one key. */
   private static final int OBJECT_BYTES = 128;
 
   private final Path path;
@@ -38,10 +38,10 @@ final class RevisionSorter implements AutoCloseable {
   private final List<KeyValue> held = new ArrayList<>();
   private long heldBytes;
 
-  /** Takes one version, as a message. */
+  /** Receives one key version as a protobuf message. */
   @FunctionalInterface
   interface RowConsumer {
-    /** Changes of one revision are numbered from 0 on. */
+    /** {@code sub} numbers the changes within a revision, from 0. */
     void take(long revision, long sub, byte[] message) throws IOException;
   }
 
@@ -65,7 +65,7 @@ final class RevisionSorter implements AutoCloseable {
     }
   }
 
-  /** Hands out everything, and returns the last revision, or 0 if there is none. */
+  /** Passes all versions to the consumer in order, and returns the last revision, or 0 if there is none. */
   long giveTo(RowConsumer consumer) throws IOException {
     writeRun();
     var next = openRuns();

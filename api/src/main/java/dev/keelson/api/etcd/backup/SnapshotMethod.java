@@ -58,7 +58,7 @@ public final class SnapshotMethod {
     });
   }
 
-  /** Removes what a crash has left. */
+  /** Removes temporary files that a crash has left. */
   private static void sweep(Path directory) {
     try (var places = Files.newDirectoryStream(directory, PREFIX + "*")) {
       for (Path place : places) {
@@ -74,7 +74,7 @@ public final class SnapshotMethod {
     }
   }
 
-  /** One call, which has a thread: it waits for the disk and for the client. */
+  /** Serves one call on its own thread "snapshot", which blocks on the disk and on the client. */
   private final class Sending extends ServerCall.Listener<SnapshotRequest> {
     private final ServerCall<SnapshotRequest, SnapshotResponse> call;
     private final Semaphore permits = new Semaphore(0);

@@ -13,14 +13,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Chooses the state for a snapshot: one with all that the cluster has acknowledged, or, without a majority, one with
- * all that this member has acknowledged.
+ * Chooses the state for a snapshot: all writes that the cluster has acknowledged or, without a majority, all that this
+ * member has.
  *
  * @param timeout how long to wait for a majority
  */
 record SnapshotSource(long selfId, Store store, Replica replica, Duration timeout) {
   private static final Logger LOG = LoggerFactory.getLogger(SnapshotSource.class);
-  /** For a member that can do without a majority; less than the five seconds after which many clients give up. */
+  /** The wait if the member can proceed without a majority. Many clients give up after five seconds. */
   private static final Duration CATCH_UP_MAX = Duration.ofSeconds(2);
 
   /** Blocks. Throws if the state may be incomplete. */
@@ -59,7 +59,7 @@ record SnapshotSource(long selfId, Store store, Replica replica, Duration timeou
     return Publisher.isPublished(store, selfId);
   }
 
-  /** Not UNAVAILABLE, which etcd's client may retry without telling the user why. */
+  /** Avoids UNAVAILABLE, which etcd's client may retry without showing the reason. */
   private static StatusRuntimeException refusal(String text) {
     return Status.FAILED_PRECONDITION.withDescription(text).asRuntimeException();
   }

@@ -6,8 +6,8 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 
 /**
- * A cursor over a sorted part of a file. It holds no message, only what it has read ahead: there are thousands of them
- * when much data is sorted. One thread.
+ * A cursor over one sorted run of a {@link RevisionSorter}, used on the sorter's thread. It holds only a small
+ * read-ahead buffer, because there can be thousands of runs.
  */
 final class SortedRun {
   /** Revision and length of a message. */
@@ -35,7 +35,7 @@ final class SortedRun {
     return run;
   }
 
-  /** Goes on to the next entry, after the message of this one was taken. False at the end. */
+  /** Moves to the next entry, or returns false at the end. The current message must have been taken. */
   boolean advance() throws IOException {
     if (position == end && !ahead.hasRemaining()) {
       return false;
@@ -50,7 +50,7 @@ final class SortedRun {
     return revision;
   }
 
-  /** Reads the message of this entry; once. */
+  /** Reads the current entry's message. Must be called once per entry. */
   byte[] takeMessage() throws IOException {
     var message = new byte[messageBytes];
     fill(ByteBuffer.wrap(message));

@@ -23,7 +23,10 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 
-/** All that a member has at one moment, for a backup: keys with their history, v2 keys, leases, users and members. */
+/**
+ * A point-in-time view of a member's state for a backup: keys with their history, v2 keys, leases, users and members.
+ * Only the thread that takes the backup uses it.
+ */
 public final class StoreState implements Closeable {
   private static final Duration MAJORITY_WAIT = Duration.ofSeconds(30);
   private static final int CACHE_BYTES = 8 << 20;
@@ -41,7 +44,7 @@ public final class StoreState implements Closeable {
     this.origin = origin;
   }
 
-  /** Of a running member: all that the cluster has acknowledged or, without a majority, this member. Blocks. */
+  /** Returns the state of a running member, as chosen by {@link SnapshotSource}. Blocks. */
   public static StoreState of(Backend backend) throws IOException, InterruptedException {
     var ids = backend.headers();
     try {

@@ -11,7 +11,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Reads a database that no process has open. One thread. */
+/** Reads a bbolt database that no process has open. Only the thread that opened it uses it. */
 public final class BoltReader implements AutoCloseable {
   private static final int BUCKET = 1;
   private static final int INLINE = 0;
@@ -24,13 +24,13 @@ public final class BoltReader implements AutoCloseable {
     this.meta = meta;
   }
 
-  /** Takes rows of a bucket, in the order of their keys. */
+  /** Receives the rows of a bucket, in the order of their keys. */
   @FunctionalInterface
   public interface RowConsumer {
     void take(Bytes key, Bytes value) throws IOException;
   }
 
-  /** Opens it, at its last transaction. */
+  /** Opens the database at its last transaction. */
   public static BoltReader open(Path path) throws IOException {
     FileChannel file = FileChannel.open(path, StandardOpenOption.READ);
     try {
@@ -53,7 +53,7 @@ public final class BoltReader implements AutoCloseable {
     return meta.pageCount() * meta.pageBytes();
   }
 
-  /** Gives nothing when there is no such bucket. */
+  /** Passes the bucket's rows to the consumer. A missing bucket counts as empty. */
   public void read(String bucket, RowConsumer consumer) throws IOException {
     Bytes wanted = Bytes.utf8(bucket);
     walk(page(meta.rootPage()), (flags, name, value) -> {
@@ -96,7 +96,7 @@ public final class BoltReader implements AutoCloseable {
     return Bytes.wrap(bytes);
   }
 
-  /** Includes its overflow pages. */
+  /** Reads a page with its overflow pages. */
   private ByteBuffer page(long number) throws IOException {
     long at = number * meta.pageBytes();
     ByteBuffer head = Meta.read(file, at, Pages.HEAD_BYTES);

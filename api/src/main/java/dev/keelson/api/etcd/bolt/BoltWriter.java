@@ -7,7 +7,7 @@ import java.nio.ByteOrder;
 import java.nio.channels.FileChannel;
 import java.util.List;
 
-/** Writes a database: one bucket after the other, and the rows of each, in the order of their names. */
+/** Writes a bbolt database on the caller's thread. Buckets and their rows must be added in ascending order. */
 public final class BoltWriter {
   private final Pages pages;
   private final TreeLevel buckets;
@@ -24,7 +24,6 @@ public final class BoltWriter {
     void writeTo(Bucket bucket) throws IOException;
   }
 
-  /** Takes rows. */
   @FunctionalInterface
   public interface Bucket {
     void put(byte[] key, byte[] value) throws IOException;
@@ -38,7 +37,7 @@ public final class BoltWriter {
     return this;
   }
 
-  /** Makes a database of the file. */
+  /** Writes the root bucket, the free list and the meta pages. */
   public void finish() throws IOException {
     long root = buckets.finish();
     pages.finish(root, pages.write(Pages.FREE_LIST, List.of()));

@@ -7,17 +7,16 @@ import java.nio.ByteBuffer;
 sealed interface Element {
   Bytes key();
 
-  /** The value of the key. */
   Bytes value();
 
-  /** Writes the fixed part; {@code distance} is that from its first byte to the key. */
+  /** Writes the element's header. {@code distance} is the offset from the header to the key. */
   void writeHead(ByteBuffer page, int distance);
 
   default int size() {
     return Pages.ELEMENT_BYTES + key().size() + value().size();
   }
 
-  /** A row, or a bucket in a bucket. */
+  /** A leaf element: a row or a nested bucket. */
   record Row(Bytes key, Bytes value, boolean bucket) implements Element {
     @Override
     public void writeHead(ByteBuffer page, int distance) {
@@ -25,7 +24,7 @@ sealed interface Element {
     }
   }
 
-  /** Another page, whose first key this is. */
+  /** A branch element: a child page and its first key. */
   record Child(Bytes key, long page) implements Element {
     @Override
     public Bytes value() {

@@ -12,7 +12,7 @@ record Meta(int pageBytes, long rootPage, long freeListPage, long pageCount, lon
   private static final int VERSION = 2;
   private static final int SUMMED_BYTES = 56;
 
-  /** The possible page sizes. The second header begins where the first page ends. */
+  /** The second header is on the second page, so it is searched for at every page size up to this one. */
   private static final int PAGE_BYTES_MAX = 64 << 10;
 
   private static final long FNV_START = 0xcbf29ce484222325L;

@@ -24,7 +24,7 @@ final class Pages {
     this.file = file;
   }
 
-  /** Writes one page, with more behind it when the elements need them, and gives its number. */
+  /** Writes a page, with overflow pages if needed, and returns its number. */
   long write(int kind, List<Element> elements) throws IOException {
     int bytes = HEAD_BYTES + elements.stream().mapToInt(Element::size).sum();
     int pages = (bytes + SIZE - 1) / SIZE;

@@ -26,7 +26,7 @@ final class TreeLevel {
     bytes += element.size();
   }
 
-  /** Nothing more comes: gives the number of the root's page. */
+  /** Writes the remaining elements and returns the number of the root page. */
   long finish() throws IOException {
     if (above == null) {
       return pages.write(kind, elements);

@@ -15,7 +15,7 @@ import java.util.Collection;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Passes the body of a request to another handler. The client's headers stay behind: they have its credentials. */
+/** Passes the body of a request to another handler. It drops the client's headers, which contain its credentials. */
 record Forwarding(HttpCall call, Visitor visitor, Responder responder) implements Replier {
   private static final String CONTENT_TYPE = "Content-Type";
 

@@ -20,7 +20,7 @@ import java.util.Optional;
 record KeyTree(View view, List<KeyRange> readable, KeyQuery query) {
   static final int PAGE_ENTRIES_MAX = 100;
 
-  /** A page ends early if its keys are longer than this together. */
+  /** A page ends early if its keys total more than this. */
   static final int PAGE_BYTES_MAX = 256 << 10;
 
   /** {@code next} in the result is the {@code from} of the following page. */

@@ -16,7 +16,7 @@ import java.util.concurrent.Executor;
 record MemberStates(LocalMembers members, MemberReports reports) {
   private static final Duration ANSWER_MAX = Duration.ofSeconds(2);
 
-  /** What etcd's Status and Alarm calls show to every user. A program may add other fields to a report. */
+  /** The fields that etcd's Status and Alarm calls show to every user. A program may add other fields to a report. */
   private static final List<String> SHOWN = List.of(
       "leader", "term", "revision", "commitIndex", "appliedIndex", "dbSizeBytes", "dbSizeInUseBytes", "quotaBytes",
       "alarms", "witness");

@@ -28,9 +28,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
 /**
- * Answers {@code POST /keelson/v1/store/read/...} and {@code .../write/...}. The path alone tells whether a request may
- * change anything, so that an authorizer of URLs can grant reading without writing. Reads use POST too: a role that may
- * GET every URL, as roles for monitoring often may, must not gain access to all keys.
+ * Serves {@code POST /keelson/v1/store/read/...} and {@code .../write/...}. The path alone determines whether a request
+ * may change anything, so that an authorizer of URLs can grant reading without writing. Reads use POST too: a role that
+ * may GET every URL, as roles for monitoring often may, must not gain access to all keys. Thread-safe.
  */
 public final class StoreRoutes {
   public static final String PREFIX = "/keelson/v1/store/";
@@ -46,7 +46,7 @@ public final class StoreRoutes {
       "write/txn", "/v3/kv/txn",
       "write/revoke", "/v3/lease/revoke");
 
-  /** The path of a key follows; query and body are those of {@code /v2/keys}. */
+  /** Maps v2 routes to HTTP methods. The key's path follows the route; query and body are as in {@code /v2/keys}. */
   private static final Map<String, String> V2_METHODS =
       Map.of("read/v2/get/", "GET", "write/v2/put/", "PUT", "write/v2/delete/", "DELETE");
   private static final Executor THREADS = Threads.executor("watcher list");
@@ -106,7 +106,7 @@ public final class StoreRoutes {
     });
   }
 
-  /** Only for root, because the list shows the keys and addresses of other users. */
+  /** Requires root, because the list shows the keys and addresses of other users. */
   private CompletableFuture<ObjectNode> watchers(Grants grants) {
     if (!grants.root()) {
       throw EtcdError.PERMISSION_DENIED.exception();

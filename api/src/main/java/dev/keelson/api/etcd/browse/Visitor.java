@@ -6,8 +6,8 @@ import java.util.List;
 /**
  * The authenticated sender of a request.
  *
- * @param name for the list of watchers
- * @param etcdUser whose permissions apply while etcd's authentication is enabled
- * @param certificates those that may name a user of the v2 API; without one, the role guest applies there
+ * @param name the name shown in the list of watchers
+ * @param etcdUser the user whose permissions apply while etcd's authentication is enabled
+ * @param certificates client certificates that may identify a v2 user; without one, the v2 role guest applies
  */
 public record Visitor(String name, String etcdUser, List<X509Certificate> certificates) {}

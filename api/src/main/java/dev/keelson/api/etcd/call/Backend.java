@@ -6,11 +6,11 @@ import dev.keelson.raft.Replica;
 import dev.keelson.store.Store;
 import java.time.Duration;
 
-/** What all services of one member use. */
+/** The dependencies shared by all services of a member. */
 public record Backend(
     Store store, Replica replica, Reads reads, SlowTasks slowTasks, Proposals proposals, Headers headers,
     WorkMetrics work) {
-  /** The same member, where reads and writes wait up to {@code grace} beyond their timeout while it has a leader. */
+  /** Returns a copy whose reads and writes wait up to {@code grace} beyond their timeout while there is a leader. */
   public Backend withGrace(Duration grace) {
     return new Backend(store, replica, reads.withGrace(grace), slowTasks, proposals.withGrace(grace), headers, work);
   }

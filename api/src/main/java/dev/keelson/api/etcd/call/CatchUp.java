@@ -10,14 +10,14 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells whether this member's state is recent enough to decide on a request. Permissions, the quota and the list of
- * members are checked here, before a command enters the log, and a member cannot see by itself that it is behind. So
- * it relies on its state only for a second after a leader has confirmed it. Does nothing without requests. Any thread.
+ * Tracks whether this member's state is recent enough to decide on a request. Permissions, the quota and the list of
+ * members are checked here, before a command enters the log, and a member cannot see by itself that it is behind. So it
+ * relies on its state only for a second after a leader has confirmed it. Does nothing without requests. Thread-safe.
  */
 public final class CatchUp {
   private static final long AGE_NANOS_MAX = Duration.ofSeconds(1).toNanos();
 
-  /** When a read index was requested that this member has applied since. */
+  /** The time and term at which a read index was requested that this member has since applied. */
   private record Confirmation(long nanos, long term) {}
 
   private final Supplier<RaftStatus> raft;
@@ -34,17 +34,17 @@ public final class CatchUp {
     this.monotonicNanos = monotonicNanos;
   }
 
-  /** This member has applied its own announcement, now or in an earlier run. */
+  /** Records that this member has applied its own publish entry, in this run or an earlier one. */
   public void published() {
     hasData = true;
   }
 
-  /** Whether this member has ever caught up. Reads that may be stale need no more. */
+  /** Whether this member has ever caught up. That is sufficient for serializable reads. */
   public boolean hasData() {
     return hasData;
   }
 
-  /** Renews the confirmation in time, so that a steady load never waits. A leader waits only once in its term. */
+  /** Whether the confirmation is recent. Renews it early, so a steady load never waits. A leader waits once a term. */
   public boolean isCurrent() {
     Confirmation known = last;
     if (known == null) {
@@ -64,7 +64,7 @@ public final class CatchUp {
     return true;
   }
 
-  /** Fails like a linearizable read. */
+  /** Catches up with the leader. Fails like a linearizable read. */
   public CompletableFuture<Void> confirm() {
     var requested = new Confirmation(monotonicNanos.getAsLong(), raft.get().term());
     return barrier.get().thenRun(() -> {
@@ -74,10 +74,10 @@ public final class CatchUp {
   }
 
   /**
-   * For a watch, which needs no leader, but goes on to deliver what this member lacks now.
+   * Returns a check for a watch, which starts without a leader but later delivers events that this member lacks now.
    *
-   * @param version changes with the users and roles
-   * @return whether they have changed before this member caught up; the watch must end then
+   * @param version a number that changes with users and roles
+   * @return whether users or roles changed before this member caught up, in which case the watch must end
    */
   public BooleanSupplier outdated(LongSupplier version) {
     if (isCurrent()) {

@@ -9,9 +9,9 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 
 /**
- * Ends streams that require a leader ({@code hasleader: true}) when several checks in a row find none, as etcd's {@code
- * monitorLeader} does. It only checks while there are such streams. State is loop-owned; any thread may call the
- * methods.
+ * Ends streams that require a leader ({@code hasleader: true}) when several checks in a row find none, as etcd's
+ * {@code monitorLeader} does. It only checks while there are such streams. The loop owns the state, and any thread may
+ * call the methods.
  */
 public final class LeaderLoss {
   private final Loop loop;
@@ -40,7 +40,7 @@ public final class LeaderLoss {
     }
   }
 
-  /** The stream is over. */
+  /** Unregisters a stream that has ended. */
   public void remove(Runnable ended) {
     loop.post(() -> {
       streams.remove(ended);

@@ -18,7 +18,7 @@ public final class LeaderRequired implements ServerInterceptor {
     this.leaderKnown = leaderKnown;
   }
 
-  /** Whether the client of a call wants it to end when there is no leader. */
+  /** Whether the call requires a leader. */
   static boolean asked(Metadata headers) {
     return "true".equals(headers.get(HAS_LEADER));
   }

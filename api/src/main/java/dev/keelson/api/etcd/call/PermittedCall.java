@@ -8,7 +8,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** A call with one request, which is passed to the service when it is permitted. */
+/**
+ * Holds the single request of a call until its permission check succeeds. The transport calls it serially. The service
+ * receives the request on the thread that completes the check.
+ */
 public final class PermittedCall<Q> extends ServerCall.Listener<Q> {
   private final ServerCall<Q, ?> call;
   private final ServerCall.Listener<Q> service;
@@ -24,7 +27,7 @@ public final class PermittedCall<Q> extends ServerCall.Listener<Q> {
     this.checkPermission = checkPermission;
   }
 
-  /** A second one is a mistake. The service must not see either, because neither has been checked. */
+  /** A second request fails the call. The service must see neither request, because neither has been checked. */
   @Override
   public void onMessage(Q message) {
     if (request == null) {

@@ -9,7 +9,7 @@ import dev.keelson.store.command.Reply;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
-/** Proposes commands and turns refusals into errors. */
+/** Proposes commands and turns refusals into errors. Thread-safe. */
 public final class Proposals {
   private final Replica replica;
   private final Duration timeout;
@@ -33,7 +33,7 @@ public final class Proposals {
     return new Proposals(replica, timeout, longer, requestBytesMax, metrics);
   }
 
-  /** For what a client asked: {@code requestBytes} is its message; etcd measures its log entry, a few bytes more. */
+  /** Submits a client's command. The limit applies to the request; etcd measures the slightly larger log entry. */
   public CompletableFuture<Reply> submit(Command command, int requestBytes) {
     if (requestBytes > requestBytesMax) {
       return Unary.refused(EtcdError.REQUEST_TOO_LARGE);
@@ -41,12 +41,12 @@ public final class Proposals {
     return submit(command);
   }
 
-  /** For commands of this server's own making, whose size no client chooses. */
+  /** Submits a command without a size check, for commands whose size no client controls. */
   public CompletableFuture<Reply> submit(Command command) {
     return reply(command).thenApply(Proposals::accepted);
   }
 
-  /** With refusals as values, for callers with other error messages. */
+  /** Like {@link #submit(Command)}, but returns refusals as replies, for callers with their own error messages. */
   public CompletableFuture<Reply> reply(Command command) {
     return metrics.timed(command, () -> replica.propose(command, timeout, grace));
   }

@@ -7,10 +7,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
-/**
- * A few threads that may block on disk. When their queue is longer than they can process in time, further tasks are
- * rejected.
- */
+/** A small thread pool for tasks that may block on disk. It rejects tasks when its queue is full. Thread-safe. */
 public final class Readers implements Executor, AutoCloseable {
   private final ThreadPoolExecutor threads;
 
@@ -18,7 +15,9 @@ public final class Readers implements Executor, AutoCloseable {
     this(name, count, Limits.READS_WAITING_MAX);
   }
 
-  /** @param waitingMax for tasks that take longer than a read */
+  /**
+   * @param waitingMax the queue length, lower for tasks that take longer than a read
+   */
   public Readers(String name, int count, int waitingMax) {
     this.threads = new ThreadPoolExecutor(
         count,

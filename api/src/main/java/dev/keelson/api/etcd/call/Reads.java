@@ -11,7 +11,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Runs reads of the store on threads of their own, because disk and native calls must not block an event loop. */
+/** Runs store reads on reader threads, because disk access must not block an event loop. Thread-safe. */
 public final class Reads {
   private final Replica replica;
   private final Duration timeout;
@@ -34,7 +34,7 @@ public final class Reads {
     this.late = late;
   }
 
-  /** Shares the threads and the counters. */
+  /** Returns a copy with another grace period, which shares the threads and counters. */
   Reads withGrace(Duration longer) {
     return new Reads(replica, timeout, longer, readers, failed, late);
   }
@@ -49,27 +49,27 @@ public final class Reads {
     return replica.readBarrier(timeout, grace).whenComplete(this::count);
   }
 
-  /** Runs {@code read} on what this member has now. */
+  /** Runs {@code read} on this member's current state. */
   public <A> CompletableFuture<A> serializable(Supplier<A> read) {
     return CompletableFuture.supplyAsync(read, readers);
   }
 
-  /** Confirmations that did not come, for whatever reason. */
+  /** Returns the number of failed read barriers. */
   public long failed() {
     return failed.get();
   }
 
-  /** Those of {@link #failed} that did not come in time. */
+  /** Returns the number of read barriers that timed out. */
   public long late() {
     return late.get();
   }
 
-  /** A client's read. A serializable one fails while this member may lack what it had before a crash. */
+  /** Runs a client's read. A serializable read fails while this member may lack writes from before a crash. */
   public <A> CompletableFuture<A> read(boolean serializable, Supplier<A> read) {
     return replica.isAside() ? Unary.refused(EtcdError.STEPPED_ASIDE) : probe(serializable, read);
   }
 
-  /** The same for a health check. A member that has stepped aside is alive: a restart would not help it. */
+  /** Like {@link #read}, for health checks. A member that has stepped aside passes, since a restart would not help. */
   public <A> CompletableFuture<A> probe(boolean serializable, Supplier<A> read) {
     if (serializable && !replica.isRecovered()) {
       return Unary.refused(EtcdError.NOT_RECOVERED);

@@ -14,9 +14,8 @@ import io.grpc.ServerInterceptor;
 import java.util.Set;
 
 /**
- * Rejects calls that this member answers from its own state while that may {@linkplain Replica#isRecovered lack} writes
- * from before a crash, or while it has stepped aside. Serializable reads of the v3 API are checked by
- * {@link Reads#read}.
+ * Rejects calls that are served from local state while this state may {@linkplain Replica#isRecovered lack} writes from
+ * before a crash, or while it has stepped aside. Serializable reads of the v3 API are checked by {@link Reads#read}.
  */
 public record RecoveryRequired(Replica replica) implements ServerInterceptor {
   private static final Set<String> LOCAL_READS = Set.of(
@@ -35,7 +34,7 @@ public record RecoveryRequired(Replica replica) implements ServerInterceptor {
     return next.startCall(call, headers);
   }
 
-  /** The same for the v2 API, where all reads but those of statistics come from the state. */
+  /** Adds the same check to the v2 API, where all reads except statistics come from local state. */
   public HttpHandler guarding(HttpHandler v2) {
     return call -> {
       if (isOutdated() && Set.of("GET", "HEAD").contains(call.method())
@@ -55,7 +54,7 @@ public record RecoveryRequired(Replica replica) implements ServerInterceptor {
     return replica.isAside() ? EtcdError.STEPPED_ASIDE : EtcdError.NOT_RECOVERED;
   }
 
-  /** As when a request of the v2 API times out. */
+  /** Uses the error code of a v2 request that timed out. */
   private byte[] v2Error() {
     return Texts.bytes(
         "{\"errorCode\":300,\"message\":\"Raft Internal Error\",\"cause\":\"" + error().text() + "\",\"index\":0}\n");

@@ -5,7 +5,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 
-/** One thread for rare tasks that take long: hashes, file compaction, and waiting for either. */
+/** Runs rare, slow tasks on the thread "chores": hashes, file compaction, and waits for either. Thread-safe. */
 public final class SlowTasks implements AutoCloseable {
   private final Readers thread = new Readers("chores", 1, Limits.CHORES_WAITING_MAX);
 

@@ -12,7 +12,10 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Measures how long log entries take to apply, including the write to disk, and counts what they did. */
+/**
+ * Measures how long log entries take to apply, including the write to disk, and counts their operations. The applying
+ * thread calls it, and any thread may read the metrics.
+ */
 public final class TimedApplier implements Applier {
   private final Applier applier;
   private final Time time;

@@ -23,13 +23,13 @@ public final class Unary {
     });
   }
 
-  /** A method whose answers encode themselves. */
+  /** Creates a method whose responses serialize themselves. */
   public static <Q> ServerMethodDefinition<Q, WireMessage> wire(
       MethodDescriptor<Q, ?> descriptor, Verb<Q, WireMessage> verb) {
     return method(descriptor.toBuilder(descriptor.getRequestMarshaller(), WireMarshaller.INSTANCE).build(), verb);
   }
 
-  /** Thrown by a verb to reject a request immediately. */
+  /** Returns a failed future, with which a handler rejects a request. */
   public static <A> CompletableFuture<A> refused(EtcdError error) {
     return CompletableFuture.failedFuture(error.exception());
   }

@@ -1,9 +1,9 @@
 /**
- * Runs calls: what all services of the etcd API need between the network and the store.
+ * The plumbing shared by all services of the etcd API: unary calls, reads, proposals, interceptors and limits.
  *
- * <p>Enter at {@link dev.keelson.api.etcd.call.Unary}. Calls are owned by their connection's event loop; reads and slow
- * tasks run on the threads of {@link dev.keelson.api.etcd.call.Readers} and {@link
- * dev.keelson.api.etcd.call.SlowTasks}.
+ * <p>Start at {@link dev.keelson.api.etcd.call.Unary}. Calls are owned by their connection's event loop; reads and slow
+ * tasks run on the threads of {@link dev.keelson.api.etcd.call.Readers} and
+ * {@link dev.keelson.api.etcd.call.SlowTasks}.
  *
  * <p>Must not know: what a particular RPC means, RocksDB, Ratis.
  */

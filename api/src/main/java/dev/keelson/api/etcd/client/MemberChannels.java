@@ -29,10 +29,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** One connection for each endpoint. Calls take turns among those that are connected. Any thread. */
+/** A gRPC channel that spreads calls round-robin over the connected endpoints, one connection each. Thread-safe. */
 public final class MemberChannels extends Channel implements AutoCloseable {
   public static final Metadata.Key<String> TOKEN = Metadata.Key.of("token", Metadata.ASCII_STRING_MARSHALLER);
-  /** gRPC's own backoff grows to two minutes, for which a member that has returned would stay unused. */
+  /** gRPC's own backoff grows to two minutes, during which a recovered member would stay unused. */
   private static final Duration RECONNECT_INTERVAL = Duration.ofSeconds(1);
 
   private final RemoteSettings remote;
@@ -66,7 +66,7 @@ public final class MemberChannels extends Channel implements AutoCloseable {
     return remote.endpoints().stream().allMatch(url -> url.getScheme().equals("https"));
   }
 
-  /** Sends new calls to these endpoints, of which there must be one. Open calls to others go on. */
+  /** Sends new calls to these endpoints, which must not be empty. Open calls to other endpoints continue. */
   public synchronized void use(List<URI> endpoints) {
     if (closed) {
       return;

@@ -14,10 +14,10 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Limits the bytes that the responses of all calls hold together. A response counts from its first byte until its
- * caller requests the next one or the call ends. The call that exceeds the limit fails. Any thread.
+ * caller requests the next one or the call ends. The call that exceeds the limit fails. Thread-safe.
  */
 public final class ResponseBudget implements ClientInterceptor {
-  /** So that large ranges cannot make writes and keep-alives fail. */
+  /** Responses up to this size are always accepted, so large ranges cannot make writes and keep-alives fail. */
   private static final int ALWAYS_ACCEPTED_BYTES = 16 << 10;
 
   private final long bytesMax;
@@ -59,7 +59,7 @@ public final class ResponseBudget implements ClientInterceptor {
     }
   }
 
-  /** What one call holds. */
+  /** The bytes that one call holds. */
   private final class Share extends ClientStreamTracer {
     /** Unlike the call itself, its context can be cancelled while another thread sends. */
     private final Context.CancellableContext context = Context.current().withCancellation();

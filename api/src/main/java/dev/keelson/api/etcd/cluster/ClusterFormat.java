@@ -14,10 +14,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
 /**
- * Lets a feature write a new data format only when all members can read it (decision 0026). Any thread; never blocks.
+ * Lets a feature write a new data format only when all members can read it (decision 0026). Thread-safe and
+ * non-blocking.
  */
 public final class ClusterFormat {
-  /** For more than one learner, encrypted values and rotated keys. */
+  /** The format needed for several learners, encrypted values and rotated keys. */
   public static final int THIRD = DataFormat.THIRD;
   /** This program reads all formats up to this one. */
   public static final int NEWEST = DataFormat.NEWEST;
@@ -26,13 +27,15 @@ public final class ClusterFormat {
   private final Backend backend;
   private final Query query;
 
-  /** Asks another member for the newest format that it reads. Blocks. */
+  /** Queries another member for the newest format that it reads. Blocks. */
   @FunctionalInterface
   public interface Query {
     int newestFormat(Member member) throws IOException;
   }
 
-  /** @param confirms false for a member that has never started and does not respond, which is no obstacle either */
+  /**
+   * @param confirms whether the member reads the format; an unreachable member that never started is no obstacle
+   */
   private record Answer(long id, boolean confirms, Optional<String> obstacle) {}
 
   public ClusterFormat(Backend backend, Query query) {
@@ -46,10 +49,10 @@ public final class ClusterFormat {
   }
 
   /**
-   * Makes the cluster use at least {@code format}, for good, if all members read it. Call it before each use of a
-   * feature that needs the format: once that is in use, the future is complete at once, also without a leader.
+   * Makes the cluster use at least {@code format}, permanently, if all members read it. Call it before each use of a
+   * feature that needs the format: once the format is in use, the future completes at once, even without a leader.
    *
-   * @return empty if the format is in use now; otherwise a sentence that names a member in the way, and the remedy.
+   * @return empty if the format is in use now; otherwise a sentence that names the blocking member and the remedy.
    *     Fails like a write if there is no leader
    */
   public CompletableFuture<Optional<String>> require(int format) {
@@ -61,7 +64,7 @@ public final class ClusterFormat {
         : backend.reads().confirmed().thenComposeAsync(_ -> raise(format), THREADS);
   }
 
-  /** Blocks while it asks the members. */
+  /** Blocks while it queries the members. */
   private CompletableFuture<Optional<String>> raise(int format) {
     if (inUse() >= format) {
       return CompletableFuture.completedFuture(Optional.empty());
@@ -79,7 +82,7 @@ public final class ClusterFormat {
     }
     var readers = answers.stream().filter(Answer::confirms).map(Answer::id).toList();
     return backend.proposals().submit(new Command.RaiseFormat(format, readers))
-        // The command has no effect if another member has started meanwhile, which is then asked too.
+        // The command has no effect if another member has started meanwhile, which is then queried too.
         .thenComposeAsync(_ -> raise(format), THREADS);
   }
 

@@ -23,7 +23,7 @@ import io.grpc.Status;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** {@code etcdserverpb.Cluster}: the list of members. As in etcd, its headers have no revision. */
+/** Implements {@code etcdserverpb.Cluster}. As in etcd, its headers have no revision. */
 public final class ClusterService {
   private final Backend backend;
   private final MemberChanges changes;
@@ -63,7 +63,7 @@ public final class ClusterService {
             .addAllMembers(messages(changed)).build());
   }
 
-  /** etcd takes any text for a URL here. */
+  /** Does not validate the URLs, as in etcd. */
   private CompletableFuture<MemberUpdateResponse> update(MemberUpdateRequest request) {
     return changes.move(request.getID(), request.getPeerURLsList()).thenApply(ClusterService::changed)
         .thenApply(changed -> MemberUpdateResponse.newBuilder().setHeader(backend.headers().plain())

@@ -18,12 +18,13 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The cluster version: the oldest etcd version among the members, or the target of a downgrade. It is not in the log,
- * because earlier releases could not apply such an entry, so members are queried when it is needed. Any thread.
+ * Determines the cluster version: the oldest etcd version among the members, or the target of a downgrade. It is not in
+ * the log, because earlier releases could not apply such an entry, so members are queried when it is needed.
+ * Thread-safe.
  */
 public final class ClusterVersion {
   private static final Duration ANSWERS_VALID = Duration.ofSeconds(5);
-  /** A member that takes longer counts with its last answer. */
+  /** If a member takes longer, its previous response is used. */
   private static final long WAIT_MILLIS = 500;
   private static final Executor THREADS = Threads.executor("cluster version");
 
@@ -31,7 +32,7 @@ public final class ClusterVersion {
   private final long memberId;
   private final ClusterFormat.Query query;
   private final Time time;
-  /** The members whose last answer came from an earlier release. */
+  /** The members whose last response came from an earlier release. */
   private final Set<Long> older = ConcurrentHashMap.newKeySet();
   private @Nullable CompletableFuture<Void> round;
   private long roundNanos;
@@ -43,7 +44,7 @@ public final class ClusterVersion {
     this.time = time;
   }
 
-  /** As {@code X.Y}. Completes within half a second. */
+  /** Returns the version as {@code X.Y}. Completes within half a second. */
   public CompletableFuture<String> minor() {
     if (store.format() >= DataFormat.THIRD) { // no earlier release can be a member
       return CompletableFuture.completedFuture(ServerVersion.MINOR);
@@ -51,7 +52,7 @@ public final class ClusterVersion {
     return round().thenApply(_ -> byLastAnswers());
   }
 
-  /** Like {@link #minor}, but does not wait for the members: their answers count for the next call. */
+  /** Like {@link #minor}, but does not wait for the members: their responses are used by the next call. */
   public String lastMinor() {
     return minor().getNow(byLastAnswers());
   }
@@ -97,7 +98,7 @@ public final class ClusterVersion {
         older.remove(member.id());
       }
     } catch (IOException _) {
-      // Its last answer stays.
+      // Keep the member's previous response.
     }
   }
 }

@@ -7,7 +7,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
-/** Answers, on the leader, whether a learner has received almost the whole log. */
+/** Handles, on the leader, queries about whether a learner has received almost the whole log. Thread-safe. */
 public final class LearnerQueries implements LeaderQueries {
   /** etcd's readyPercent. */
   private static final double READY_SHARE = 0.9;
@@ -15,7 +15,7 @@ public final class LearnerQueries implements LeaderQueries {
   private static final byte KIND = 'l';
   private static final byte READY = 1;
 
-  /** For {@link QueryRouter}. */
+  /** The query types to register with the {@link QueryRouter}. */
   public static final Set<Byte> KINDS = Set.of(KIND);
 
   private final Replica replica;

@@ -10,13 +10,13 @@ import java.util.function.LongFunction;
  * Checks whether a working majority would remain after a change of members (etcd's {@code --strict-reconfig-check}), as
  * this member sees it.
  *
- * @param connectedFor for how long another member has been connected
+ * @param connectedFor how long another member has been connected
  */
 record MajorityCheck(long selfId, LongFunction<Optional<Duration>> connectedFor) {
   /** As etcd's HealthInterval: younger connections do not count as healthy. */
   private static final Duration HEALTHY_AFTER = Duration.ofSeconds(5);
 
-  /** Empty when a voter may be added to {@code members}. */
+  /** Returns why no voter may be added, or empty. */
   Optional<Outcome> objectionToAdd(List<Member> members) {
     List<Member> voters = voters(members);
     boolean firstOther = voters.size() == 1 && isStarted(voters.getFirst());
@@ -26,21 +26,21 @@ record MajorityCheck(long selfId, LongFunction<Optional<Duration>> connectedFor)
     return objectionToGrow(members);
   }
 
-  /** Empty when a learner of {@code members} that is in sync, and so runs, may vote. */
+  /** Returns why no learner may be promoted, or empty. The learner is in sync, so it counts as started. */
   Optional<Outcome> objectionToPromote(List<Member> members) {
     List<Member> voters = voters(members);
     boolean enough = started(voters) + 1 >= majority(voters.size() + 1);
     return enough ? Optional.empty() : Optional.of(new Outcome.NotEnoughStarted());
   }
 
-  /** Empty when so many voters of {@code members} have been connected for a while that one more may stay away. */
+  /** Returns an objection unless the healthy voters alone are a majority of the enlarged cluster. */
   Optional<Outcome> objectionToGrow(List<Member> members) {
     List<Member> voters = voters(members);
     boolean enough = voters.size() == 1 || healthy(voters) >= majority(voters.size() + 1);
     return enough ? Optional.empty() : Optional.of(new Outcome.Unhealthy());
   }
 
-  /** Empty when that member of {@code members} may go. */
+  /** Returns why the member may not be removed, or empty. */
   Optional<Outcome> objectionToRemove(long id, List<Member> members) {
     if (members.stream().anyMatch(member -> member.id() == id && member.learner())) {
       return Optional.empty();

@@ -16,7 +16,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
-/** Adds, removes and changes members, for both APIs. Never blocks. */
+/** Adds, removes and changes members, for both APIs. Thread-safe and non-blocking. */
 public final class MemberChanges {
   /** A promotion returns once the new vote counts, so another member can then be removed. etcdctl waits 5 s. */
   private static final Duration VOTE_MAX = Duration.ofSeconds(4);
@@ -30,10 +30,10 @@ public final class MemberChanges {
   private final MajorityCheck check;
 
   /**
-   * For one member.
+   * Creates the membership operations of this member.
    *
-   * @param strict whether changes are refused that would cost the majority
-   * @param timeout of a question to the leader
+   * @param strict whether to refuse changes that would lose the majority
+   * @param timeout the timeout of a query to the leader
    */
   public MemberChanges(
       Backend backend, ClusterFormat format, boolean strict, int learnersMax, WallTime time, Duration timeout) {
@@ -46,7 +46,7 @@ public final class MemberChanges {
     this.check = new MajorityCheck(backend.headers().memberId(), backend.replica()::connectedFor);
   }
 
-  /** The members, as this one has them. */
+  /** Returns the member list from local state. */
   public CompletableFuture<List<Member>> list() {
     return backend.reads().serializable(() -> {
       try (View view = backend.store().view()) {
@@ -83,11 +83,11 @@ public final class MemberChanges {
     return unlessObjected(id, new Command.RemoveMember(id), members -> check.objectionToRemove(id, members));
   }
 
-  /** A learner votes from now on, if it has nearly all of the log. */
+  /** Promotes a learner if it has nearly all of the log. */
   public CompletableFuture<Outcome> promote(long id) {
     return list().thenCompose(members -> {
       if (members.stream().noneMatch(member -> member.id() == id && member.learner())) {
-        return change(id, new Command.PromoteMember(id)); // which says what is wrong
+        return change(id, new Command.PromoteMember(id)); // the store refuses it with the exact reason
       }
       return backend.replica().askLeader(LearnerQueries.question(id), timeout).thenCompose(answer -> {
         if (!LearnerQueries.isReady(answer)) {
@@ -105,12 +105,12 @@ public final class MemberChanges {
     return change(id, new Command.ChangeMember(id, peerUrls));
   }
 
-  /** Why {@link #add} would refuse, if this member knows no leader. */
+  /** Returns why {@link #add} would refuse. Checks only while this member knows no leader. */
   public CompletableFuture<Optional<Outcome>> objectionToAdd(boolean learner) {
     return withoutLeader(learner ? check::objectionToGrow : check::objectionToAdd);
   }
 
-  /** Why {@link #remove} would refuse, if this member knows no leader. */
+  /** Returns why {@link #remove} would refuse. Checks only while this member knows no leader. */
   public CompletableFuture<Optional<Outcome>> objectionToRemove(long id) {
     return withoutLeader(members -> check.objectionToRemove(id, members));
   }

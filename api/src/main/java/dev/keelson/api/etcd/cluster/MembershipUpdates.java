@@ -25,12 +25,12 @@ public final class MembershipUpdates implements CommitListener {
     noteRole(identity.members());
   }
 
-  /** Whether this member gets the log and has no vote. Any thread. */
+  /** Whether this member is a learner. Any thread may call this. */
   public boolean isLearner() {
     return learner.get();
   }
 
-  /** Passes on the current members, and every later change. A member that starts alone strikes the others first. */
+  /** Passes on the current members, and every later change. With --force-new-cluster, remove the others first. */
   public void start() {
     started.set(true);
     publish();
@@ -46,12 +46,14 @@ public final class MembershipUpdates implements CommitListener {
     publish();
   }
 
-  /** A new member is not in the first lists of the log. */
+  /**
+   * Keeps the role if this member is not listed, since the log's early member lists lack a member that joined later.
+   */
   private void noteRole(List<Member> members) {
     members.stream().filter(member -> member.id() == selfId).forEach(self -> learner.set(self.learner()));
   }
 
-  /** Before the log has brought the first members, the replica knows more than the store. */
+  /** Skips an empty list: until the log has members, the replica's initial list applies. */
   private void publish() {
     if (!started.get()) {
       return;

@@ -6,7 +6,7 @@ import java.util.List;
 
 /** The result of a change of members. */
 public sealed interface Outcome {
-  /** Done; {@code id} is the member's that was to change. */
+  /** The change was made to the member with this ID. */
   record Changed(long id, List<Member> members) implements Outcome {
     public Changed {
       members = List.copyOf(members);
@@ -21,7 +21,7 @@ public sealed interface Outcome {
   /** The list of members does not allow it. */
   record Refused(Refusal refusal) implements Outcome {}
 
-  /** The majority after the change would hang on members that have never been started. */
+  /** The majority after the change would depend on members that have never been started. */
   record NotEnoughStarted() implements Outcome {}
 
   /** The change needs a data format that not all members are known to read. */
@@ -30,6 +30,6 @@ public sealed interface Outcome {
   /** The learner does not have enough of the log yet. */
   record NotInSync() implements Outcome {}
 
-  /** The majority after the change would hang on members that cannot be reached now. */
+  /** The majority after the change would depend on unreachable members. */
   record Unhealthy() implements Outcome {}
 }

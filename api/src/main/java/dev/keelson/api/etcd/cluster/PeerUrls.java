@@ -9,7 +9,7 @@ public final class PeerUrls {
   private static final Pattern URL = Pattern.compile("(?:([A-Za-z][A-Za-z0-9+.-]*):)?(?://([^/?#]*))?([^?#]*).*");
   private static final Set<String> SCHEMES = Set.of("http", "https", "unix", "unixs");
 
-  /** What is wrong with them, in the words of Go's library and etcd's. */
+  /** The URLs are invalid. Messages match those of Go and etcd. */
   public static final class Wrong extends Exception {
     private static final long serialVersionUID = 1L;
 
@@ -20,7 +20,7 @@ public final class PeerUrls {
 
   private PeerUrls() {}
 
-  /** In the order of their letters, as etcd keeps them. */
+  /** Validates the URLs and returns them sorted, as etcd stores them. */
   public static List<String> sound(List<String> urls) throws Wrong {
     for (String url : urls) {
       check(url.strip());

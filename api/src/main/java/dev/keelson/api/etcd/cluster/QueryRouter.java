@@ -6,11 +6,11 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Routes a query for the leader to the handler of its type, which is its first byte. */
+/** Routes a query for the leader to the handler of its type, which is its first byte. Thread-safe. */
 public final class QueryRouter implements LeaderQueries {
   private final Map<Byte, LeaderQueries> handlers = new ConcurrentHashMap<>();
 
-  /** Before the replica is started. */
+  /** Must be called before the replica starts. */
   public void add(Set<Byte> kinds, LeaderQueries handler) {
     kinds.forEach(kind -> handlers.put(kind, handler));
   }

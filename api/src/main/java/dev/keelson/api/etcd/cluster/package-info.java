@@ -1,8 +1,8 @@
 /**
  * The list of members and its changes, for both APIs, and the Cluster service.
  *
- * <p>Enter at {@link dev.keelson.api.etcd.cluster.MemberChanges}. The list is replicated state; this package keeps
- * none.
+ * <p>Start at {@link dev.keelson.api.etcd.cluster.MemberChanges}. The list itself is in the store. Any thread may call
+ * in; queries to other members run on threads of their own.
  *
  * <p>Must not know: RocksDB, Ratis, HTTP.
  */

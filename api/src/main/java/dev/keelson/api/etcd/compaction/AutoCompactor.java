@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Proposes compactions as its {@link Schedule} decides. Owned by {@code loop}. */
+/** Proposes compactions as its {@link Schedule} decides. Its loop owns all state. */
 public final class AutoCompactor {
   private static final Logger LOG = LoggerFactory.getLogger(AutoCompactor.class);
 
@@ -36,7 +36,7 @@ public final class AutoCompactor {
     this.time = time;
   }
 
-  /** Keeps what is younger than {@code retention}. */
+  /** Keeps the history that is younger than {@code retention}. */
   public static AutoCompactor periodic(
       Duration retention, LongSupplier revision, Replica replica, Duration timeout, Loop loop, Time time) {
     var schedule = new PeriodicSchedule(retention, time.monotonicNanos());
@@ -84,7 +84,7 @@ public final class AutoCompactor {
         .log("completed auto " + kind + " compaction");
   }
 
-  /** It does not matter if somebody else has compacted meanwhile. */
+  /** A revision that is already compacted counts as success. */
   private static boolean done(Reply reply) {
     return !(reply instanceof Reply.Refused(var _, var refusal)) || refusal instanceof Refusal.Compacted;
   }

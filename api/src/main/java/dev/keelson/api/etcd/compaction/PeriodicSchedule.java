@@ -6,11 +6,11 @@ import java.util.Deque;
 import java.util.OptionalLong;
 
 /**
- * Keeps the history of a given duration, the retention.
+ * Keeps the history of a given duration, the retention. Only the compactor's loop calls it.
  *
- * <p>As in etcd, the revision is recorded ten times per interval (the retention, at most an hour). The oldest record of
- * the retention is the revision to compact to: for the first time after one retention, then once per interval. A failed
- * compaction is tried again at the next record.
+ * <p>As in etcd, it samples the revision ten times per interval (the retention, at most an hour), and compacts to the
+ * oldest sample within the retention: first after one retention, then once per interval. A failed compaction is retried
+ * at the next sample.
  */
 final class PeriodicSchedule implements Schedule {
   private static final Duration INTERVAL_MAX = Duration.ofHours(1);
@@ -42,7 +42,7 @@ final class PeriodicSchedule implements Schedule {
 
   @Override
   public OptionalLong look(long nowNanos, long revision, boolean leads) {
-    // The decision is about the window as it was a step ago; then the present is noted.
+    // Decide on the samples up to the previous step, then add the current sample.
     OptionalLong due = leads ? due(nowNanos) : OptionalLong.empty();
     notes.addLast(revision);
     if (notes.size() > notesMax) {

@@ -3,7 +3,7 @@ package dev.keelson.api.etcd.compaction;
 import java.time.Duration;
 import java.util.OptionalLong;
 
-/** Keeps a given number of revisions; checks every five minutes, as etcd does. */
+/** Keeps a given number of revisions; checks every five minutes, as etcd does. Only the compactor's loop calls it. */
 final class RevisionSchedule implements Schedule {
   private static final Duration STEP = Duration.ofMinutes(5);
 

@@ -8,17 +8,16 @@ sealed interface Schedule permits PeriodicSchedule, RevisionSchedule {
   /** How often {@link #look} is to be called. */
   Duration step();
 
-  /** Whether the first look comes at once, to begin the record, rather than after one step. */
+  /** Whether the first check is immediate, to take the first sample, rather than after one step. */
   boolean looksAtOnce();
 
   /**
-   * Takes note of the present.
+   * Records the current revision, and returns the revision to compact to if a compaction is due.
    *
-   * @param leads others than the leader only keep their record up to date
-   * @return the revision to compact to now
+   * @param leads whether this member is the leader; followers only record
    */
   OptionalLong look(long nowNanos, long revision, boolean leads);
 
-  /** A compaction that {@link #look} asked for is done, or turned out to have been done before. */
+  /** Records that the requested compaction has succeeded, or had been done before. */
   void compacted(long nowNanos, long revision);
 }

@@ -8,10 +8,10 @@ import java.util.stream.Stream;
 /**
  * Settings for client connections.
  *
- * @param places where they connect
- * @param metricsPlaces where metrics and health are served apart; may be empty
- * @param sockets for clients and probes on this machine
- * @param quotaBytes as given: 0 = default, negative = none
+ * @param places the TCP addresses to listen on
+ * @param metricsPlaces separate addresses for metrics and health; may be empty
+ * @param sockets the Unix sockets to listen on
+ * @param quotaBytes the flag's value: 0 = default, negative = none
  */
 public record ClientSettings(
     List<TcpAddress> places,
@@ -24,7 +24,7 @@ public record ClientSettings(
     KeepAlive keepAlive,
     Pages pages,
     long quotaBytes) {
-  /** Unix sockets, beside the places of the same name. */
+  /** The Unix sockets for clients and for metrics. */
   public record Sockets(List<UnixSocket> clients, List<UnixSocket> metrics) {
     public Sockets {
       clients = List.copyOf(clients);
@@ -32,13 +32,13 @@ public record ClientSettings(
     }
   }
 
-  /** How connections are kept and dropped. */
+  /** The {@code --grpc-keepalive-...} settings. */
   public record KeepAlive(Duration intervalMin, Duration interval, Duration timeout) {}
 
   /**
    * Restrictions for web pages that use this member; {@code *} means all. Empty if the flag is not given.
    *
-   * @param origins that may read its responses
+   * @param origins the origins that may read responses
    * @param hosts allowed names of this server without TLS
    */
   public record Pages(Set<String> origins, Set<String> hosts) {
@@ -82,7 +82,7 @@ public record ClientSettings(
     return values.isGiven(flag) ? Set.copyOf(values.list(flag)) : Set.of();
   }
 
-  /** Where HTTP has URLs of its own, etcd speaks only gRPC on the others. Here each serves both. */
+  /** With separate HTTP URLs, etcd serves only gRPC on the client URLs. Here, every URL serves both. */
   private static <T> List<T> both(List<T> clients, List<T> http) {
     return Stream.concat(clients.stream(), http.stream()).toList();
   }

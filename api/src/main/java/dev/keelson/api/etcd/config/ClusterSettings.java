@@ -7,11 +7,11 @@ import java.util.Optional;
 /**
  * What a new member needs to know about its cluster.
  *
- * @param peerUrls by which the others reach this member
- * @param clientUrls by which clients reach this member
- * @param discovery where the members are found instead of in {@code initial}
- * @param registry where they register to be found
- * @param discoveryCluster the same for discovery through the v3 API
+ * @param peerUrls the advertised peer URLs
+ * @param clientUrls the advertised client URLs
+ * @param discovery the DNS domain that lists the members, instead of {@code initial}
+ * @param registry the v2 discovery service
+ * @param discoveryCluster the v3 discovery service
  * @param joins true for {@code --initial-cluster-state existing}
  * @param forced true for {@code --force-new-cluster}
  */

@@ -22,7 +22,7 @@ final class CommandLineFlags {
 
   private CommandLineFlags() {}
 
-  /** Without Picocli, which knows neither Go's spellings nor its boolean flags, and would delay each start. */
+  /** Avoids Picocli, which supports neither Go's spellings nor its boolean flags, and would delay each start. */
   static GivenFlags parse(List<String> arguments) throws ConfigException {
     Map<String, String> values = new LinkedHashMap<>();
     Iterator<String> rest = arguments.iterator();

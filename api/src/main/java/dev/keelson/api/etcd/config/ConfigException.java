@@ -4,10 +4,10 @@ package dev.keelson.api.etcd.config;
 public final class ConfigException extends Exception {
   private static final long serialVersionUID = 1L;
 
-  /** As Go's flag package exits: the command line itself cannot be understood. */
+  /** The exit code of Go's flag package for a command line that cannot be parsed. */
   public static final int BAD_COMMAND_LINE = 2;
 
-  /** As etcd exits: the values do not make a server. */
+  /** etcd's exit code for invalid values. */
   public static final int BAD_VALUES = 1;
 
   private final int exitCode;

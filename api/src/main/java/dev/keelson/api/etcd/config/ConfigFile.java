@@ -26,14 +26,14 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads etcd's YAML configuration file: flag names as keys, and sections for TLS, discovery and sockets. */
 final class ConfigFile {
-  /** Blocks and the prefix that makes a block's keys flag names. */
+  /** Maps each section to the prefix that turns its keys into flag names. */
   private static final Map<String, String> BLOCKS = Map.of(
       "client-transport-security", "",
       "peer-transport-security", "peer-",
       "discovery-config", "discovery-",
       "socket-options", "socket-");
 
-  /** Keys in blocks that are not the end of a flag's name. */
+  /** Section keys whose flag has a different name. */
   private static final Map<String, String> OTHER_NAMES = Map.of(
       "peer-allowed-cn", "peer-cert-allowed-cn",
       "peer-allowed-cns", "peer-cert-allowed-cn",
@@ -86,7 +86,6 @@ final class ConfigFile {
     return new Values(values, GivenFlags.Source.FILE);
   }
 
-  /** What the file contains without effect. */
   List<String> warnings() {
     return List.copyOf(warnings);
   }
@@ -124,7 +123,7 @@ final class ConfigFile {
         return;
       }
     } catch (JsonProcessingException _) {
-      // etcd does not read so far either.
+      // etcd ignores further documents too.
     }
     warnings.add(file.place(parser.currentTokenLocation().getLineNr()) + ": only the first YAML document is read");
   }

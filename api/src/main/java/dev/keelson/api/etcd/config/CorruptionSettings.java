@@ -7,8 +7,8 @@ import java.util.Optional;
  * When a member compares the hash of its keys with those of the others.
  *
  * @param initial whether it does so before it serves clients
- * @param interval between periodic checks; zero for none, and empty if the operator has not chosen
- * @param compactionInterval how often it looks for a new compaction, after which it checks; zero for never
+ * @param interval the time between periodic checks; zero for none, and empty if the operator has not chosen
+ * @param compactionInterval how often to poll for a new compaction, which triggers a check; zero for never
  * @param stops whether a member that differs from the majority stops, instead of raising the alarm
  */
 public record CorruptionSettings(
@@ -26,7 +26,7 @@ public record CorruptionSettings(
         Optional.of(interval).filter(_ -> values.isGiven(INTERVAL)), compactionInterval, false);
   }
 
-  /** A Kubernetes server checks by default. If it can repair itself, it spares the cluster the alarm. */
+  /** A Kubernetes server checks by default. If it can repair itself, it does so instead of raising the alarm. */
   CorruptionSettings forServer(boolean repairs) {
     return new CorruptionSettings(
         initial, Optional.of(interval.orElse(SERVER_INTERVAL)), compactionInterval, repairs);

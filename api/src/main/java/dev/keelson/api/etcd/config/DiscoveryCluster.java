@@ -4,9 +4,9 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Another cluster, in whose v3 keys the members of a new cluster find each other.
+ * The settings of v3 discovery, in which the members of a new cluster register in another cluster's keys.
  *
- * @param token names the new cluster there; it is also the cluster's token
+ * @param token identifies the new cluster in the discovery service, and is also its cluster token
  * @param user empty if no login is needed
  */
 public record DiscoveryCluster(

@@ -8,10 +8,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A directory in the v2 keys of another etcd, by which the members of a new cluster find each other.
+ * The settings of v2 discovery, in which the members of a new cluster register in a v2 directory of another etcd.
  *
- * @param url of the directory; it is also the cluster's token
- * @param proxy by which the other etcd is reached
+ * @param url the directory's URL, which is also the cluster token
  */
 public record DiscoveryUrl(URI url, Proxy proxy) {
   private static final int HTTP_PORT = 80;

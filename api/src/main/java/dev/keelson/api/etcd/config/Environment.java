@@ -23,7 +23,7 @@ final class Environment {
     return new GivenFlags(values, GivenFlags.Source.ENVIRONMENT);
   }
 
-  /** Refuses a flag that is given twice: etcd will not guess which one is meant. */
+  /** Refuses a flag that is set both on the command line and in the environment, as etcd does. */
   static void refuseConflicts(GivenFlags commandLine, GivenFlags environment) throws ConfigException {
     for (Flag flag : Flags.ALL) {
       if (commandLine.values().containsKey(flag.name()) && environment.values().containsKey(flag.name())) {
@@ -33,7 +33,7 @@ final class Environment {
     }
   }
 
-  /** Variables that look like etcd's and are not. */
+  /** Returns the {@code ETCD_} variables that match no flag. */
   static List<String> unrecognized(Map<String, String> variables) {
     return variables.entrySet().stream()
         .filter(variable -> variable.getKey().startsWith(PREFIX))

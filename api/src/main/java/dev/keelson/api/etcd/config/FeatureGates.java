@@ -50,7 +50,7 @@ record FeatureGates(Map<String, Boolean> given) {
     return given.getOrDefault(alphaGate, given.getOrDefault(ALL_ALPHA, false));
   }
 
-  /** Those that were given and have no effect. */
+  /** Returns the given gates that have no effect. */
   List<String> idle() {
     return given.keySet().stream()
         .filter(name -> KNOWN.contains(name) && !EFFECTIVE.contains(name))
@@ -58,7 +58,7 @@ record FeatureGates(Map<String, Boolean> given) {
         .toList();
   }
 
-  /** Those that etcd 3.7 does not have. etcd refuses to start with them, but earlier releases of this server start. */
+  /** Returns the gates that etcd 3.7 lacks. etcd refuses them, but earlier Keelson releases accepted them. */
   List<String> unknown() {
     return given.keySet().stream().filter(name -> !KNOWN.contains(name)).toList();
   }

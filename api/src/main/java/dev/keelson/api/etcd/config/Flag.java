@@ -12,15 +12,12 @@ import java.util.Locale;
 record Flag(String name, Kind kind, String initial, Area area, Meaning meaning, String help) {
   /** What its value looks like. */
   enum Kind {
-    /** Any text. */
     TEXT("<text>"),
     /** Takes no value when true. */
     BOOL(""),
-    /** A whole number. */
     NUMBER("<number>"),
-    /** A time as Go writes it: 300ms, 1.5h, 2h45m. */
+    /** A Go duration: 300ms, 1.5h, 2h45m. */
     DURATION("<duration>"),
-    /** A comma-separated list. */
     LIST("<list>");
 
     private final String label;

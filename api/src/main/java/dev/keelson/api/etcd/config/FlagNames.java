@@ -6,7 +6,7 @@ import java.util.List;
 public final class FlagNames {
   private FlagNames() {}
 
-  /** Without dashes. */
+  /** Returns the names without leading dashes. */
   public static List<String> all() {
     return Flags.ALL.stream().map(Flag::name).toList();
   }

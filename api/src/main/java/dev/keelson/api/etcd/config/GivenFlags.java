@@ -6,10 +6,10 @@ import java.util.Map;
 /**
  * The flags that were set, as text, by name.
  *
- * @param source how to name a flag in a sentence to the operator
+ * @param source where they were set
  */
 record GivenFlags(Map<String, String> values, Source source) {
-  /** Where values come from; it decides how a sentence names a flag and how the program exits. */
+  /** The origin of values, which determines how an error names a flag, and the exit code. */
   enum Source {
     COMMAND_LINE(ConfigException.BAD_COMMAND_LINE),
     ENVIRONMENT(ConfigException.BAD_VALUES),
@@ -38,7 +38,7 @@ record GivenFlags(Map<String, String> values, Source source) {
     values = Map.copyOf(values);
   }
 
-  /** Both together; callers have made sure that no flag is in both. */
+  /** Merges two sets, which must have no flag in common. */
   static Map<String, String> union(GivenFlags one, GivenFlags other) {
     var all = new LinkedHashMap<>(one.values());
     all.putAll(other.values());

@@ -8,15 +8,15 @@ import java.util.TreeMap;
 /**
  * The members from {@code --initial-cluster}.
  *
- * @param peerUrls by name; a member's URLs are sorted
- * @param given false when it was made up from this member's own name and URLs
+ * @param peerUrls the sorted peer URLs of each member, by name
+ * @param given false if the flag is unset and the list has only this member's own name and URLs
  */
 public record InitialCluster(Map<String, List<String>> peerUrls, boolean given) {
   public InitialCluster {
     peerUrls = Map.copyOf(peerUrls);
   }
 
-  /** From {@code name=url,name=url}; a name may come several times. */
+  /** Parses {@code name=url,name=url}. A name may repeat. */
   static InitialCluster read(Values values, String ownName, List<String> ownUrls) throws ConfigException {
     if (!values.isGiven("initial-cluster")) {
       return new InitialCluster(Map.of(ownName, ownUrls), false);

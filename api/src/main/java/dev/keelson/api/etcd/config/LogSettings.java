@@ -5,12 +5,12 @@ import java.util.List;
 /**
  * Where log lines are written, and in which format.
  *
- * @param level a name of etcd's: debug to fatal
+ * @param level one of etcd's level names, from debug to fatal
  * @param outputs {@code stderr}, {@code stdout} or file paths
- * @param json false for lines that people read
+ * @param json false for the console format
  */
 public record LogSettings(String level, List<String> outputs, boolean json) {
-  /** Before any flag is read. */
+  /** The settings that apply until the flags are read. */
   public static final LogSettings DEFAULT = new LogSettings("info", List.of("stderr"), true);
 
   private static final List<String> LEVELS = List.of("debug", "info", "warn", "error", "dpanic", "panic", "fatal");

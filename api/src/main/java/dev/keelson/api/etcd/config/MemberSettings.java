@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 /**
  * Settings that concern only this member.
  *
- * @param logDirectory for the Raft log; empty = within the data directory
+ * @param logDirectory the directory of the Raft log; empty to use the data directory
  */
 public record MemberSettings(
     String name,
@@ -30,7 +30,7 @@ public record MemberSettings(
     peerSockets = List.copyOf(peerSockets);
   }
 
-  /** Everything that this member listens on for peers. */
+  /** Returns the TCP and Unix addresses on which this member listens for peers. */
   public List<SocketAddress> peerAddresses() {
     return Stream.<SocketAddress>concat(peerPlaces.stream().map(TcpAddress::address),
         peerSockets.stream().map(socket -> UnixDomainSocketAddress.of(socket.file()))).toList();

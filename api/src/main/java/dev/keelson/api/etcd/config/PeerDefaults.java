@@ -7,8 +7,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Defaults for peer connections if a program has keys for them: TLS, unless URLs say otherwise. A URL may then be just
- * an address such as 10.0.0.1:2380, which means https.
+ * Makes TLS the default for peer connections when the embedding program supplies peer certificates. A URL may then be
+ * just an address such as 10.0.0.1:2380, which means https.
  */
 final class PeerDefaults {
   private static final String CLUSTER = "initial-cluster";

@@ -18,9 +18,9 @@ public record RemoteSettings(
     boolean keepAliveWithoutCalls) {
 
   /**
-   * TLS for {@code https} endpoints. A text is empty if it was not set.
+   * TLS for {@code https} endpoints. A string is empty if it was not set.
    *
-   * @param serverName what the servers' certificates must name instead of their hosts
+   * @param serverName the name to verify in server certificates instead of the endpoint's host
    */
   public record Security(String caFile, String certFile, String keyFile, boolean skipVerify, String serverName) {
     public boolean isGiven() {

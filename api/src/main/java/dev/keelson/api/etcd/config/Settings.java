@@ -8,9 +8,9 @@ import java.util.Map;
 import java.util.function.Function;
 
 /**
- * All settings of an operator.
+ * The complete configuration of a member.
  *
- * @param notices sentences for the log: what was accepted without effect
+ * @param notices warnings to log, such as flags that have no effect
  */
 public record Settings(
     MemberSettings member,
@@ -31,8 +31,8 @@ public record Settings(
    * @param v2 whether the v2 API is served
    * @param gateway whether the v3 API is served as JSON
    * @param console whether the web console is served
-   * @param strictReconfiguration whether changes of members are refused that would cost the majority
-   * @param learnersMax with so many learners in the cluster, this member adds no other
+   * @param strictReconfiguration whether to refuse membership changes that would lose the majority
+   * @param learnersMax the number of learners at which this member refuses to add another
    */
   public record Features(
       Duration watchProgressInterval, boolean leaseCheckpoints, boolean handlingTimes, boolean v2,
@@ -54,22 +54,21 @@ public record Settings(
     notices = List.copyOf(notices);
   }
 
-  /** For the member of a Kubernetes server, which {@code repairs} damaged data or not. */
+  /** Applies the defaults of a Kubernetes server. {@code repairs} is whether it repairs damaged data itself. */
   public Settings forServer(boolean repairs) {
     return new Settings(
         member, cluster, client, retention, features, corruption.forServer(repairs), auth, log, notices);
   }
 
-  /** Reads flags, or variables, or the file: see etcd's documentation, "Configuration flags". */
+  /** Reads flags and environment variables, or the configuration file, with etcd's precedence. */
   public static Request read(List<String> arguments, Map<String, String> environment) throws ConfigException {
     return read(arguments, environment, _ -> Map.of());
   }
 
   /**
-   * The same for a program that has keys for members.
+   * Reads the settings for a program that supplies peer certificates; see {@link PeerDefaults}.
    *
-   * @param peerKeys values of the flags for TLS between members, by data directory; see {@link PeerDefaults}. They are
-   *     used if no flag of that kind is set
+   * @param peerKeys maps a data directory to values for the peer TLS flags, which apply if no such flag is set
    */
   public static Request read(
       List<String> arguments, Map<String, String> environment, Function<Path, Map<String, String>> peerKeys)

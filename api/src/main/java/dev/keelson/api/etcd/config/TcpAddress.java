@@ -2,10 +2,5 @@ package dev.keelson.api.etcd.config;
 
 import java.net.InetSocketAddress;
 
-/**
- * An address to listen on.
- *
- * @param secure with TLS
- * @param url as given, for the log
- */
+/** A TCP address to listen on, whether it uses TLS, and its original URL for the log. */
 public record TcpAddress(InetSocketAddress address, boolean secure, String url) {}

@@ -7,7 +7,7 @@ import java.util.Set;
 /**
  * TLS of the client ports, or of the peer ports. A file name is empty if it was not set.
  *
- * @param prefix of the flags: empty, or {@code peer-}
+ * @param prefix the prefix of the flags: empty, or {@code peer-}
  * @param own the server certificate of this member
  * @param asClient the client certificate that it presents to other members
  * @param selfSignedYears the lifetime of a generated certificate; 0 if none is generated
@@ -20,11 +20,11 @@ public record TlsSettings(
   /**
    * Which clients are accepted.
    *
-   * @param authorities of accepted certificates
-   * @param proveThemselves whether a certificate is required; it is also with {@code authorities}
+   * @param authorities the file of trusted CAs
+   * @param proveThemselves whether a client certificate is required; {@code authorities} implies this
    * @param revoked the certificate revocation list
-   * @param commonNames one of which a certificate must have, if there are any
-   * @param hostNames for one of which a certificate must be valid, if there are any
+   * @param commonNames the allowed common names; empty allows all
+   * @param hostNames the allowed host names; empty allows all
    */
   public record Clients(
       String authorities, boolean proveThemselves, String revoked, List<String> commonNames, List<String> hostNames) {
@@ -37,8 +37,8 @@ public record TlsSettings(
   /**
    * The allowed TLS versions and cipher suites.
    *
-   * @param protocols as Java names them
-   * @param ciphers of TLS 1.2; empty = the usual ones
+   * @param protocols Java's names of the versions
+   * @param ciphers the TLS 1.2 cipher suites; empty for the defaults
    */
   public record Dialect(List<String> protocols, List<String> ciphers) {
     public Dialect {
@@ -63,7 +63,7 @@ public record TlsSettings(
         values.list("client-cert-allowed-hostname")));
   }
 
-  /** For another program's listener, from values under the names of a member's flags. */
+  /** Reads the settings of another program's listener, from values keyed by etcd's flag names. */
   public static TlsSettings ofClients(Map<String, String> flags) throws ConfigException {
     return ofClients(new Values(flags, GivenFlags.Source.COMMAND_LINE));
   }

@@ -29,7 +29,7 @@ final class Urls {
     return urls.stream().sorted().toList();
   }
 
-  /** Addresses to bind: an IP or localhost, because a name could mean any interface. */
+  /** Returns the TCP addresses to bind. A host must be an IP or localhost, since a name could mean any interface. */
   static List<TcpAddress> bindable(Values values, String name, TlsSettings tls) throws ConfigException {
     List<TcpAddress> places = new ArrayList<>();
     for (String url : values.list(name)) {
@@ -46,7 +46,6 @@ final class Urls {
     return places;
   }
 
-  /** Unix sockets to open. */
   static List<UnixSocket> sockets(Values values, String name, TlsSettings tls) throws ConfigException {
     List<UnixSocket> places = new ArrayList<>();
     for (String url : values.list(name)) {
@@ -71,7 +70,7 @@ final class Urls {
     return url.getScheme().startsWith("unix");
   }
 
-  /** As with etcd, the host is part of the path: unix://localhost:2379 is a file in this directory. */
+  /** As with etcd, the host is part of the path: unix://localhost:2379 is a file in the working directory. */
   private static String file(URI url) {
     return Stream.of(url.getAuthority(), url.getPath()).filter(Objects::nonNull).collect(Collectors.joining());
   }

@@ -49,7 +49,6 @@ final class Values {
     return parseBool(text(name)).orElseThrow(() -> wrong(name, "expected true or false"));
   }
 
-  /** A whole number within bounds. */
   long number(String name, long min, long max) throws ConfigException {
     try {
       long value = Long.parseLong(text(name));

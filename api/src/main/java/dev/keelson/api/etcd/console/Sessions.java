@@ -12,11 +12,14 @@ import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** The logins at this member. A session ends after {@link #LIFETIME}, or with its user or that user's password. */
+/**
+ * The console sessions of this member. A session ends after {@link #LIFETIME}, or when its user is deleted or gets a
+ * new password. Thread-safe.
+ */
 final class Sessions {
   static final Duration LIFETIME = Duration.ofHours(8);
 
-  /** Per user, so that nobody can end the sessions of others by logging in often. */
+  /** The limit is per user, so nobody can evict the sessions of others by logging in repeatedly. */
   static final int PER_USER_MAX = 16;
 
   private static final int ID_BYTES = 32;

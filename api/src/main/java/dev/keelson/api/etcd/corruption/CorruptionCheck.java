@@ -16,11 +16,14 @@ import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Compares hashes when the settings ask for it, and raises the CORRUPT alarm or stops this member. */
+/**
+ * Compares hashes with the other members at the start, periodically and after compactions, as configured. On a
+ * mismatch, it raises the CORRUPT alarm or stops this member. Its loop schedules the checks.
+ */
 public final class CorruptionCheck {
   private static final Logger LOG = LoggerFactory.getLogger(CorruptionCheck.class);
 
-  /** The words of etcd, for which runbooks search. */
+  /** etcd's message, which runbooks search for. */
   public static final String INCONSISTENT = "found data inconsistency with peers";
   private static final Duration FIRST_RETRY = Duration.ofSeconds(5);
   /** The member id in an alarm that blames no member. etcd uses the same. */
@@ -75,7 +78,7 @@ public final class CorruptionCheck {
     return result.verdict();
   }
 
-  /** A check without a verdict is repeated sooner, but less and less so: each reads all keys. */
+  /** An inconclusive check is retried early, with exponential backoff because each check reads all keys. */
   private CompletableFuture<Void> checkEvery(Duration interval, Duration retry) {
     return check().thenAcceptAsync(result -> {
       boolean isOpen = result.verdict() == Verdict.OPEN;
@@ -90,7 +93,9 @@ public final class CorruptionCheck {
     });
   }
 
-  /** @param checked the compaction that the last verdict was about */
+  /**
+   * @param checked the compacted revision at the last conclusive check
+   */
   private void awaitCompaction(long checked) {
     loop.after(settings.compactionInterval(), () -> {
       if (compactedTo() == checked) {

@@ -10,7 +10,7 @@ import java.util.OptionalInt;
 /**
  * The state of a member, and the hash of its keys up to a requested revision.
  *
- * @param revision the member's newest
+ * @param revision the member's newest revision
  * @param hash empty if it has not reached the requested revision, or has compacted it
  */
 record HashSample(long appliedIndex, long revision, long compactedTo, OptionalInt hash) {
@@ -21,12 +21,12 @@ record HashSample(long appliedIndex, long revision, long compactedTo, OptionalIn
     return new HashSample(view.applied().index(), view.revision(), view.compactedTo(), hash);
   }
 
-  /** For a member that has nobody to compare with. */
+  /** Skips the hash, for a member without peers. */
   static HashSample withoutHash(View view) {
     return new HashSample(view.applied().index(), view.revision(), view.compactedTo(), OptionalInt.empty());
   }
 
-  /** Empty if the member has not sent one, as those of earlier releases do not. */
+  /** Returns empty if the response has no sample, as with earlier releases. */
   static Optional<HashSample> parse(JsonNode json) {
     var hash = json.has("hash") ? OptionalInt.of(json.path("hash").asInt()) : OptionalInt.empty();
     return !json.has("revision") ? Optional.empty() : Optional.of(new HashSample(

@@ -14,16 +14,16 @@ import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Exchanges hashes with the other members, through the peer port. Any thread; never blocks. */
+/** Exchanges hashes with the other members, through the peer port. Thread-safe and non-blocking. */
 public record PeerHashes(
     long clusterId, long memberId, Store store, SlowTasks slowTasks, MemberReports peers, Time time) {
   private static final Logger LOG = LoggerFactory.getLogger(PeerHashes.class);
 
   private static final Duration ANSWER_MAX = Duration.ofSeconds(7);
-  /** A member may be slower than this one, and may first serve the others. */
+  /** The timeout grows by this multiple of the local hashing time, since a peer may be slower or busy. */
   private static final int OWN_TIMES_MAX = 10;
 
-  /** Responds to the other members, whatever this one's flags are. */
+  /** Serves hash requests from other members, even if this member's own checks are disabled. */
   public void serve() {
     peers.serve(path(memberId), revision -> !revision.matches("\\d{1,18}") ? "{}" : slowTasks.run(() -> {
       try (var view = store.view()) {
@@ -61,7 +61,7 @@ public record PeerHashes(
     }
   }
 
-  /** With both ids, because a member's successor or another cluster may listen at its URL. */
+  /** Includes both IDs, because a replacement member or another cluster may listen at the same URL. */
   private String path(long member) {
     return "/keelson/hash/%x/%x/".formatted(clusterId, member);
   }

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** Collects the other voters' samples until they decide, so that a dead member delays nothing. Any thread. */
+/** Collects the other voters' samples only until there is a verdict, so a dead member causes no delay. Thread-safe. */
 final class Poll {
   private final HashSample own;
   private final boolean isVoter;
@@ -28,7 +28,7 @@ final class Poll {
     decide();
   }
 
-  /** Once for each of the other voters, also if it has sent no sample. */
+  /** Must be called once for each other voter, even if it sent no sample. */
   synchronized void add(Member member, Optional<HashSample> sample) {
     sample.ifPresent(sent -> samples.put(member, sent));
     awaited--;

@@ -13,12 +13,12 @@ enum Verdict {
   OUTVOTED,
   /** All have responded, and no majority agrees. */
   SPLIT,
-  /** Too many are silent, behind, or at another compaction. */
+  /** Inconclusive: too many members are unreachable, behind, or compacted to another revision. */
   OPEN;
 
   /**
-   * @param own at its newest revision
-   * @param others those that other voting members have sent for that revision
+   * @param own this member's sample, at its newest revision
+   * @param others the samples that other voting members have sent for that revision
    * @param voters the number of all voting members
    */
   static Verdict of(HashSample own, boolean isVoter, Collection<HashSample> others, int voters) {

@@ -25,7 +25,7 @@ final class Answers {
     return parse(type, bytes, bytes.length);
   }
 
-  /** The first so many bytes. */
+  /** Parses the first {@code size} bytes. */
   static DynamicMessage parse(Descriptor type, byte[] bytes, int size) {
     try {
       return DynamicMessage.newBuilder(type).mergeFrom(bytes, 0, size).build();
@@ -54,7 +54,7 @@ final class Answers {
     }
   }
 
-  /** What a repeated field holds, without brackets. */
+  /** Writes the elements of a repeated field, without brackets. */
   static void values(Json json, FieldDescriptor field, Message message) {
     ((List<?>) message.getField(field)).forEach(value -> value(json, field, value));
   }

@@ -10,9 +10,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Streams a response that is too large for memory: the next piece is read when the previous one has been sent. If the
- * client disconnects, no piece is sent any more, so a disconnection also has to close the message. Both threads
- * therefore hold this object's lock while they use it.
+ * Streams a response that is too large for memory: the next piece is read when the previous one has been sent. A
+ * disconnect must also close the message, so reader threads and the connection's event loop use it under this object's
+ * lock.
  */
 final class ChunkedAnswer {
   private static final Logger LOG = LoggerFactory.getLogger(ChunkedAnswer.class);

@@ -7,7 +7,7 @@ import io.grpc.Status;
 public final class ErrorBody {
   private ErrorBody() {}
 
-  /** The whole answer of a call that has said nothing yet. */
+  /** Returns the body for a call that failed before its first response. */
   public static byte[] whole(Status status) {
     return new Json().openObject()
         .name("error").text(text(status))

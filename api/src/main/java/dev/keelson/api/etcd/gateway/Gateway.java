@@ -28,7 +28,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
-/** Answers {@code POST /v3/...}, and the same by WebSocket: JSON in, a call of the service, JSON out. */
+/** Serves the gRPC services as JSON, by {@code POST /v3/...} and over WebSocket. Thread-safe. */
 public final class Gateway implements HttpHandler {
   private static final String NOW = "/v3/";
   private static final String OLDER = "/v3beta/";
@@ -45,11 +45,11 @@ public final class Gateway implements HttpHandler {
   private final Slots slots;
 
   /**
-   * A gateway to these services.
+   * Creates a gateway to these services.
    *
-   * @param messageBytesMax how long a request may be as protobuf: as long as a client's of gRPC
-   * @param callsMax how many requests run at a time, streams included; the others wait
-   * @param readers where answers are made that are too large to hold; may block
+   * @param messageBytesMax the size limit of a request as protobuf, the same as for gRPC clients
+   * @param callsMax the number of concurrent calls, including streams; further calls wait
+   * @param readers the threads that read responses too large for memory; they may block
    */
   public Gateway(InProcessCalls services, int messageBytesMax, long callsMax, Executor readers) {
     this.services = services;
@@ -63,7 +63,7 @@ public final class Gateway implements HttpHandler {
     handle(call, CallContext.attributes(call));
   }
 
-  /** Answers a request whose connection the services see with these attributes. */
+  /** Handles a request, passing these connection attributes to the services. */
   public void handle(HttpCall call, Attributes connection) {
     String path = call.path().startsWith(OLDER) ? NOW + call.path().substring(OLDER.length()) : call.path();
     Optional<String> method = Routes.method(path);
@@ -81,7 +81,7 @@ public final class Gateway implements HttpHandler {
     }
   }
 
-  /** As etcd's proxy for WebSockets: any method can be called by one, and streams take requests as long as it lasts. */
+  /** As in etcd, any method can be called over WebSocket, and a stream accepts requests while the socket is open. */
   private void openWebSocket(HttpCall call, Attributes connection, Optional<String> method) {
     WebSocket socket = call.openWebSocket(SocketToken.answer(call));
     var replies = new SocketReplies(socket.answers());
@@ -147,7 +147,7 @@ public final class Gateway implements HttpHandler {
           ? List.of(Requests.one(body, prototype(method)))
           : Requests.all(body, prototype(method));
     } catch (BadJson bad) {
-      // A stream has begun before its first request is read, and then etcd has no code for it.
+      // etcd starts a stream before it reads the first request, and so reports UNKNOWN.
       throw (unary ? Status.INVALID_ARGUMENT : Status.UNKNOWN).withDescription(bad.reason()).asException();
     }
     for (var request : requests) {
@@ -177,7 +177,7 @@ public final class Gateway implements HttpHandler {
     return new IllegalStateException(method.getFullMethodName() + " was not generated from a .proto file");
   }
 
-  /** What a gRPC client would send as metadata: the token, and whatever is marked as such. */
+  /** Builds the gRPC metadata from the token and the {@code Grpc-Metadata-} headers. */
   private static Metadata metadata(HttpCall call) {
     var metadata = new Metadata();
     for (String name : call.headerNames()) {

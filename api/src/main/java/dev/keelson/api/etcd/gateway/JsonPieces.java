@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Converts a message to JSON while it arrives, one top-level field at a time. Fields must come in the order of their
- * numbers, as every encoder writes them. One thread at a time.
+ * numbers, as every encoder writes them. Its {@link ChunkedAnswer} calls it under a lock.
  */
 final class JsonPieces {
   private static final int INCOMPLETE = -1;
@@ -26,7 +26,7 @@ final class JsonPieces {
     this.type = type;
   }
 
-  /** Takes the next bytes and gives as much of the text as is certain; all of it after the {@code last} ones. */
+  /** Consumes the next bytes and returns the JSON of all newly completed fields. */
   byte[] add(byte[] piece, int size, boolean last) {
     byte[] all = Arrays.copyOf(rest, rest.length + size);
     System.arraycopy(piece, 0, all, rest.length, size);

@@ -11,6 +11,6 @@ interface Replies {
 
   void refusal(Status why);
 
-  /** Runs {@code disconnected} when the client leaves before it is answered. */
+  /** Runs {@code disconnected} when the client disconnects before the response. */
   void onDisconnect(Runnable disconnected);
 }

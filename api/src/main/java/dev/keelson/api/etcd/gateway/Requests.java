@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * number. Unknown fields are ignored.
  */
 final class Requests {
-  /** Deeper than any request that makes sense; a transaction in a transaction takes three. */
+  /** More than any sensible request needs. Each nested transaction takes three levels. */
   private static final int DEPTH_MAX = 100;
 
   /** An empty message is two bytes of JSON but takes twenty times that in memory. No transaction needs this many. */
@@ -35,12 +35,12 @@ final class Requests {
 
   private Requests() {}
 
-  /** The first document of a body; a body without any is a request without fields. */
+  /** Parses the first JSON document of a body. An empty body is a request without fields. */
   static Message one(byte[] body, Message prototype) throws BadJson {
     return read(body, prototype, 1).stream().findFirst().orElse(prototype);
   }
 
-  /** All documents of a body, which stand one after the other. */
+  /** Parses all concatenated JSON documents of a body. */
   static List<Message> all(byte[] body, Message prototype) throws BadJson {
     return read(body, prototype, Integer.MAX_VALUE);
   }

@@ -68,7 +68,7 @@ final class Routes {
 
   private Routes() {}
 
-  /** As gRPC names it. */
+  /** Returns the full gRPC name of the path's method. */
   static Optional<String> method(String path) {
     return Optional.ofNullable(METHODS.get(path));
   }

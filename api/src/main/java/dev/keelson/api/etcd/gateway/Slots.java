@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Limits how many calls run at the same time, including streams; others wait in order. In etcd, the gateway is a client
  * of its own server with one connection, and {@code --max-concurrent-streams} applies to it. The number of client
- * connections limits how many calls can wait.
+ * connections limits how many calls can wait. Thread-safe.
  */
 final class Slots {
   private final long max;
@@ -23,7 +23,7 @@ final class Slots {
     this.starter = starter;
   }
 
-  /** Of one call. */
+  /** One call's place in the queue or among the running calls. */
   final class Slot {
     private final Consumer<Slot> start;
     private boolean over;
@@ -41,7 +41,7 @@ final class Slots {
     }
   }
 
-  /** For a call that {@code start} starts when a slot is free. */
+  /** Creates the slot of a call. {@code start} runs when the call's turn comes. */
   Slot of(Consumer<Slot> start) {
     return new Slot(start);
   }

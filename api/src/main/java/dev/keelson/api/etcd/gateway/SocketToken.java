@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The auth token of a WebSocket client. Web pages cannot set headers of a WebSocket, but its protocols, so the token is
- * sent as one: {@code Sec-WebSocket-Protocol: Bearer, TOKEN}.
+ * The auth token of a WebSocket client. Browsers cannot set WebSocket headers, so the token is sent as a subprotocol:
+ * {@code Sec-WebSocket-Protocol: Bearer, TOKEN}.
  */
 final class SocketToken {
   private static final String HEADER = "Sec-WebSocket-Protocol";
@@ -20,7 +20,7 @@ final class SocketToken {
         .map(protocols -> protocols.substring(BEARER.length() + 1).strip()).filter(token -> !token.isEmpty());
   }
 
-  /** The protocol that is agreed on, where any was named: a browser hangs up otherwise. */
+  /** Returns the header that confirms the subprotocol, if one was offered. A browser disconnects without it. */
   static List<Header> answer(HttpCall call) {
     return call.header(HEADER).filter(protocols -> protocols.startsWith(BEARER))
         .map(_ -> List.of(new Header(HEADER, BEARER))).orElse(List.of());

@@ -9,8 +9,8 @@ import io.grpc.Status;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes the responses of a streaming call, one line each. They come from the service one after the other, but a
- * timeout may end the call while one is being written.
+ * Writes the responses of a streaming call, one line each. Thread-safe, because a timeout may end the call while the
+ * service's thread writes a response.
  */
 final class StreamAnswer implements InProcessCall.Caller {
   private final Replies replies;

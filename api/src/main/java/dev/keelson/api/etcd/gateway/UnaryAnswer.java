@@ -8,7 +8,7 @@ import io.grpc.Status;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
-/** Writes the response of a unary call. Owned by the service that responds. */
+/** Writes the response of a unary call. The thread on which the service responds calls it. */
 final class UnaryAnswer implements InProcessCall.Caller {
   private final Replies replies;
   private final Descriptor type;

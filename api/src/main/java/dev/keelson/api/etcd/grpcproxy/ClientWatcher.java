@@ -7,7 +7,7 @@ import io.grpc.Status;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** One watcher of a client, and how far it has come, whichever watch serves it. Loop-owned. */
+/** A client's watcher and its position, which it keeps when it moves between watches. Only the watch loop uses it. */
 final class ClientWatcher {
   /** Below the 2 MiB at which members fragment. */
   private static final int FRAGMENT_BYTES = 3 << 19;
@@ -106,7 +106,9 @@ final class ClientWatcher {
     session.send(part.build());
   }
 
-  /** @param requested whether it answers a progress request, possibly of another client, or is a periodic one */
+  /**
+   * @param requested true if it responds to a progress request, possibly another client's; false if periodic
+   */
   void progress(WatchResponse response, boolean requested) {
     long revision = response.getHeader().getRevision();
     if (requested) {

@@ -27,7 +27,7 @@ record EndpointSync(MemberChannels channels, Duration interval, Loop loop) {
   }
 
   private void sync() {
-    // Linearizable, because a member that is cut off may list those that were removed long ago.
+    // Linearizable, because a member that is cut off may list members that were removed long ago.
     var request = MemberListRequest.newBuilder().setLinearizable(true).build();
     var members = Upstream.call(channels, ClusterGrpc.getMemberListMethod(), new Metadata(), request,
         CallOptions.DEFAULT.withDeadlineAfter(CALL_SECONDS, TimeUnit.SECONDS));
@@ -50,7 +50,7 @@ record EndpointSync(MemberChannels channels, Duration interval, Loop loop) {
     }
   }
 
-  /** A proxy that was given only endpoints with TLS sends nothing without. */
+  /** Returns the voters' client URLs. If all configured endpoints use TLS, plain URLs are omitted. */
   private List<URI> endpoints(MemberListResponse list) {
     boolean needsTls = channels.isAlwaysSecure();
     return list.getMembersList().stream().filter(member -> !member.getIsLearner())

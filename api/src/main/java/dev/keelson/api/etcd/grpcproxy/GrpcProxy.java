@@ -49,14 +49,17 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A running proxy: its connections to the members, its services and its ports. */
+/**
+ * A running proxy: its connections to the members, its services and its ports. One thread starts it, and any thread may
+ * close it.
+ */
 public final class GrpcProxy implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(GrpcProxy.class);
-  /** So that the first calls do not go to an endpoint that is down. The proxy also starts without a member. */
+  /** The wait for a connection, so the first calls avoid endpoints that are down. The proxy starts in any case. */
   private static final Duration CONNECT_WAIT = Duration.ofSeconds(2);
   /** A response is in memory several times while it is converted. */
   private static final int RESPONSE_HEAP_SHARE = 8;
-  /** Responses arrive in direct memory, as they leave in it, so the same total fits. */
+  /** Responses arrive and leave in direct memory, so the server's limit for outgoing data also fits them. */
   private static final long RESPONSES_BYTES_MAX = HttpServerLimits.DEFAULT.totals().unreadBytesMax();
   private static final int WATCHERS_HEAP_SHARE = 4;
   private static final int PAGE_THREADS = 2;
@@ -77,7 +80,7 @@ public final class GrpcProxy implements AutoCloseable {
     return start(arguments, Runtime.getRuntime().maxMemory() / WATCHERS_HEAP_SHARE);
   }
 
-  /** The same, with this much memory for watchers. */
+  /** Starts with a given memory limit for watchers. */
   public static GrpcProxy start(List<String> arguments, long watcherBytesMax) throws ConfigException, IOException {
     var proxy = new GrpcProxy(ProxyFlags.parse(arguments));
     try {
@@ -89,7 +92,7 @@ public final class GrpcProxy implements AutoCloseable {
     }
   }
 
-  /** Where clients connect; port 0 is resolved. */
+  /** Returns the client address, with port 0 resolved. */
   public InetSocketAddress address() {
     return addresses.getFirst();
   }

@@ -7,14 +7,14 @@ import java.io.IOException;
 import java.util.List;
 import org.slf4j.LoggerFactory;
 
-/** {@code etcd grpc-proxy start}. */
+/** Runs the command {@code etcd grpc-proxy start}. */
 public final class GrpcProxyCommand {
   private GrpcProxyCommand() {}
 
   /**
-   * Runs until the process ends; the exit code when it cannot.
+   * Runs the proxy, and returns the exit code if it fails or only prints help.
    *
-   * @param words those after {@code grpc-proxy}
+   * @param words the arguments after {@code grpc-proxy}
    * @param ready runs when clients can connect
    */
   public static int run(List<String> words, Runnable ready) {

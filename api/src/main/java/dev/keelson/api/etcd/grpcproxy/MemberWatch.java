@@ -13,7 +13,7 @@ import java.util.Set;
 
 /**
  * One watch on a member, on a stream of its own, and the watchers that it serves. It never waits for a client: a
- * watcher whose client is not ready leaves, and later resumes on a new watch. Loop-owned.
+ * watcher whose client is not ready leaves, and later resumes on a new watch. Only the watch loop uses it.
  */
 final class MemberWatch {
   private static final long ALL_WATCHERS = -1;
@@ -98,7 +98,10 @@ final class MemberWatch {
     }
   }
 
-  /** This watch has caught up. A shared one that is ahead of it would skip events; the next event evens them out. */
+  /**
+   * Moves the watchers of this caught-up watch to the shared watch. If the shared watch is ahead, they would miss
+   * events, so the move waits for the next event.
+   */
   private void coalesce() {
     MemberWatch shared = watches.share(selection, this);
     if (!shared.equals(this) && shared.position <= position) {

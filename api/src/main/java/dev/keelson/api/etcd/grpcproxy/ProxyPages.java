@@ -53,7 +53,7 @@ record ProxyPages(
     }
   }
 
-  /** A member that refuses the read for want of a login is healthy. */
+  /** A member that refuses the read for lack of credentials counts as healthy. */
   private void health(HttpCall call) {
     String reason = "";
     try {
@@ -74,7 +74,7 @@ record ProxyPages(
     }
   }
 
-  /** Of the first endpoint that responds, so that successive scrapes see the same counters. */
+  /** Serves the metrics of the first endpoint that responds, so that successive scrapes see the same counters. */
   private void memberMetrics(HttpCall call) {
     var failures = new StringJoiner("; ");
     for (URI endpoint : endpoints.get()) {

@@ -34,14 +34,14 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The responses to recent serializable ranges. As an interceptor, it drops those that a call through this proxy may
- * have outdated. Other changes, and tokens that end, take effect when an entry expires. Any thread.
+ * Caches responses to serializable range requests. As an interceptor, it drops the entries that a call through this
+ * proxy may have outdated. Other writes and token expiry take effect when an entry expires. Thread-safe.
  */
 final class RangeCache implements ClientInterceptor {
   static final Duration AGE_MAX = Duration.ofSeconds(5);
   /** As in etcd. */
   private static final int ENTRIES_MAX = 2048;
-  /** In wire bytes; the objects of small keys take several times as much. */
+  /** The limit in serialized bytes. With small keys, the objects take several times as much. */
   private static final int BYTES_MAX = 8 << 20;
   private static final int ENTRY_BYTES_MAX = 1 << 20;
   /** Calls that change keys or permissions without naming the keys. */

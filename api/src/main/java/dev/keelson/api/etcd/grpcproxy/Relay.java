@@ -10,11 +10,16 @@ import io.grpc.ServerMethodDefinition;
 import io.grpc.Status;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/** Passes one call of any kind to a member. Each side is read only as fast as the other one receives. */
+/**
+ * Passes one call of any kind to a member. Each side is read only as fast as the other one receives. The event loops of
+ * both connections call it.
+ */
 final class Relay<Q, A> extends ServerCall.Listener<Q> {
   private final ServerCall<Q, A> client;
   private final ClientCall<Q, A> member;
-  /** Set while the next message in that direction waits for its receiver. Whoever clears it reads that message. */
+  /**
+   * Set while the next message in that direction waits for its receiver. The thread that clears it reads that message.
+   */
   private final AtomicBoolean requestWaits = new AtomicBoolean();
   private final AtomicBoolean responseWaits = new AtomicBoolean();
 

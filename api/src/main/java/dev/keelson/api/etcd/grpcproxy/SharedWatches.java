@@ -17,10 +17,11 @@ import java.util.concurrent.atomic.LongAdder;
 
 /**
  * The {@code Watch} service. Each watcher begins with its own watch on a member, which checks its permissions and sends
- * its history. Once it has caught up, it moves to the shared watch for the same events (decision 0035). Loop-owned.
+ * its history. Once it has caught up, it moves to the shared watch for the same events (decision 0035). The watch loop
+ * owns the state.
  */
 final class SharedWatches {
-  /** What decides the events of a watch, and when it ends. */
+  /** The parameters that must be equal for watchers to share a watch. */
   record Selection(WatchCreateRequest request, boolean requiresLeader) {}
 
   private final Channel members;
@@ -52,7 +53,7 @@ final class SharedWatches {
         .start(watcher, Upstream.headers(headers), loop);
   }
 
-  /** The shared watch for a selection; {@code candidate} becomes that if there is none. */
+  /** Returns the shared watch for a selection. If there is none, {@code candidate} becomes the shared watch. */
   MemberWatch share(Selection selection, MemberWatch candidate) {
     return shared.computeIfAbsent(selection, _ -> candidate);
   }

@@ -31,7 +31,7 @@ final class Upstream {
     return headers;
   }
 
-  /** Equal only for calls that a member attributes to the same user. */
+  /** Returns a cache key that is equal only for calls that a member attributes to the same user. */
   static String credentials(Metadata headers) {
     return Stream.of(MemberChannels.TOKEN, AUTHORIZATION)
         .map(name -> Optional.ofNullable(headers.get(name)).map(value -> "=" + value).orElse(""))
@@ -71,7 +71,7 @@ final class Upstream {
     return response;
   }
 
-  /** A member's status is unchanged. One that arose in the proxy says so. */
+  /** Passes a member's status unchanged, and prefixes errors that arose in the proxy with "grpc-proxy". */
   static Status forClient(Status status) {
     if (status.getCode() == Status.Code.RESOURCE_EXHAUSTED
         && String.valueOf(status.getDescription()).contains("exceeds maximum size")) {

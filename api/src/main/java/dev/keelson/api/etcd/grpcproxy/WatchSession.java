@@ -18,7 +18,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One client's watch stream. Loop-owned; gRPC's callbacks only post.
+ * One client's watch stream. The watch loop owns the state, and gRPC's callbacks only post to it.
  *
  * <p>The next request is read when the previous one is answered and the client is ready, which keeps the responses in
  * order and bounds them. Likewise, one watcher at a time opens a watch.

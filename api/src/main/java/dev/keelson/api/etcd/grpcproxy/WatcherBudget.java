@@ -3,9 +3,9 @@ package dev.keelson.api.etcd.grpcproxy;
 import dev.keelson.api.proto.etcd.WatchCreateRequest;
 import java.util.Optional;
 
-/** Limits the memory of all watchers. One stream may use half of it. Loop-owned. */
+/** Limits the memory of all watchers. One stream may use half of it. Only the watch loop uses it. */
 final class WatcherBudget {
-  /** With a stream to a member of its own, which every watcher has at times. */
+  /** The estimated size of a watcher, including the stream to a member that each watcher has at times. */
   private static final long WATCHER_BYTES = 4 << 10;
 
   private final long bytesMax;
@@ -23,7 +23,7 @@ final class WatcherBudget {
     return WATCHER_BYTES + request.getSerializedSize();
   }
 
-  /** What the watchers of one stream hold. */
+  /** The memory that the watchers of one stream hold. */
   final class Share {
     private long held;
 

@@ -12,7 +12,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
- * {@code grpc.health.v1.Health}: one service with an empty name, which is serving until the server stops.
+ * {@code grpc.health.v1.Health}: one service with an empty name, which is serving until the server stops. Thread-safe.
  *
  * <p>See https://github.com/grpc/grpc/blob/master/doc/health-checking.md.
  */

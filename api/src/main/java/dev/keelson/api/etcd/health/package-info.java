@@ -1,7 +1,7 @@
 /**
  * gRPC's standard health service.
  *
- * <p>Enter at {@link dev.keelson.api.etcd.health.HealthService}, which owns the one flag.
+ * <p>Start at {@link dev.keelson.api.etcd.health.HealthService}, which is thread-safe.
  *
  * <p>Must not know: the store, the cluster. etcd's own health pages are in {@link dev.keelson.api.etcd.ops}.
  */

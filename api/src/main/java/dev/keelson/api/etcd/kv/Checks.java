@@ -10,7 +10,7 @@ import dev.keelson.api.proto.etcd.TxnRequest;
 import java.util.List;
 import java.util.Optional;
 
-/** Validates requests as far as that does not need the store, in etcd's order. An empty result means valid. */
+/** Runs the request checks that need no store access, in etcd's order. An empty result means valid. */
 final class Checks {
   private Checks() {}
 
@@ -54,7 +54,7 @@ final class Checks {
         return Optional.of(EtcdError.EMPTY_KEY);
       }
     }
-    // What this level uses of the budget is gone for the levels below.
+    // Nested transactions get the rest of the budget.
     int left = opsMax - ops;
     return operations(txn.getSuccessList(), left).or(() -> operations(txn.getFailureList(), left));
   }

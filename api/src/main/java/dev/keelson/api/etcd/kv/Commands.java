@@ -69,7 +69,7 @@ final class Commands {
     };
   }
 
-  /** etcd lets a comparison whose kind it does not know pass. */
+  /** etcd treats a comparison of an unknown kind as true. */
   private static boolean known(dev.keelson.api.proto.etcd.Compare compare) {
     return compare.getTarget() != dev.keelson.api.proto.etcd.Compare.CompareTarget.UNRECOGNIZED
         && compare.getResult() != dev.keelson.api.proto.etcd.Compare.CompareResult.UNRECOGNIZED;

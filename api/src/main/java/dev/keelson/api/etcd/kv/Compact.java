@@ -31,7 +31,7 @@ final class Compact implements Verb<CompactionRequest, CompactionResponse> {
     return request.getPhysical() ? afterPhysicalRemoval(compacted) : compacted;
   }
 
-  /** Waits for the files also when the request itself is refused: an earlier compaction may be under way. */
+  /** Waits for physical removal even if the request is refused, since an earlier compaction may still be running. */
   private CompletableFuture<CompactionResponse> afterPhysicalRemoval(CompletableFuture<CompactionResponse> compacted) {
     return compacted.handle((_, failure) -> failure == null)
         .thenCompose(_ -> slowTasks.run(this::awaitRemoval))

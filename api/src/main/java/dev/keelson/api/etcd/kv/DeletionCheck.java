@@ -9,10 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/**
- * Lets ranges be deleted as long as the disk has space for their history. Single keys pass: there is a reserve for
- * them.
- */
+/** Refuses range deletions if the disk lacks space for their history. Single keys always pass, using a reserve. */
 public final class DeletionCheck {
   private static final CompletableFuture<Void> FITS = CompletableFuture.completedFuture(null);
 
@@ -24,12 +21,12 @@ public final class DeletionCheck {
     this.space = space;
   }
 
-  /** Completes when it fits. */
+  /** Fails if the deletion does not fit on the disk. */
   public CompletableFuture<Void> of(Command.DeleteRange delete) {
     return delete.range().isSingle() ? FITS : of(List.of(delete.range()));
   }
 
-  /** Whichever branch is taken. */
+  /** Checks the deletions of both branches together. */
   CompletableFuture<Void> of(Command.Txn txn) {
     var ranges = new ArrayList<KeyRange>(0);
     addDeleted(txn, ranges);

@@ -33,7 +33,7 @@ final class Duplicates {
     return clean ? Optional.empty() : Optional.of(EtcdError.DUPLICATE_KEY);
   }
 
-  /** What one branch puts and deletes; empty when it contradicts itself. */
+  /** Collects the puts and deletes of one branch. Returns empty if they conflict. */
   private static Optional<Duplicates> branch(List<RequestOp> operations) {
     var found = new Duplicates();
     for (RequestOp operation : operations) {

@@ -13,7 +13,8 @@ import dev.keelson.store.model.KeyRange;
 
 /**
  * Reads a range in chunks, all at one revision. Nothing is held between two chunks, so a client that stops reading pins
- * no state of the store; as in etcd, a compaction past that revision fails the next chunk. One thread at a time.
+ * no state of the store; as in etcd, a compaction past that revision fails the next chunk. Reader threads call it, one
+ * at a time.
  */
 final class RangeChunks {
   /** As in etcd: a small first chunk arrives early, and the following ones double. */

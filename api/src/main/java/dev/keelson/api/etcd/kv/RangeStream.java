@@ -18,7 +18,10 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** One call of {@code KV.RangeStream}. A chunk is read only when the client can receive it. */
+/**
+ * Serves one call of {@code KV.RangeStream}. The event loop receives the request. Reader threads read and send each
+ * chunk, but only when the client can receive it.
+ */
 final class RangeStream extends ServerCall.Listener<RangeRequest> {
   private final ServerCall<RangeRequest, RangeStreamResponse> call;
   private final Backend backend;

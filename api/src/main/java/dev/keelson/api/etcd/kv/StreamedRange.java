@@ -6,7 +6,7 @@ import dev.keelson.store.RangeCursor;
 import dev.keelson.store.model.KeyValue;
 import io.netty.buffer.ByteBuf;
 
-/** A range response that is read from the store while it is sent. Used by one thread at a time. */
+/** A range response that is read from the store while it is sent. Reader threads call it, one at a time. */
 final class StreamedRange implements WireMessage.Chunked {
   private final byte[] header;
   private final RangeCursor cursor;

@@ -18,7 +18,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** {@code KV.Txn}: through the log, unless both branches only read. */
+/** {@code KV.Txn}. A transaction goes through the log unless both branches only read. */
 final class Txn implements Verb<TxnRequest, TxnResponse> {
   private final int opsMax;
   private final Backend backend;

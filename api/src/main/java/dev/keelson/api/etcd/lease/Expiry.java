@@ -14,11 +14,11 @@ import java.util.Queue;
 import java.util.function.LongConsumer;
 
 /**
- * Proposes to revoke expired leases while this member leads. Loop-owned.
+ * Proposes to revoke expired leases while this member leads. Only the {@link LeaseKeeper}'s loop uses it.
  *
  * <p>It sleeps until the first lease expires, so it does nothing on a member without leases or leadership. Before it
  * revokes a lease, it confirms with a majority that it still leads, because the clock of a former leader does not
- * count. The lessor names a lease again if its revocation failed.
+ * count. The lessor reports a lease again if its revocation failed.
  */
 final class Expiry {
   private static final long NEVER = Long.MAX_VALUE;
@@ -38,7 +38,9 @@ final class Expiry {
   private int inFlight;
   private long term;
 
-  /** @param keptOn is notified of leases that are over and could not be revoked, for now */
+  /**
+   * @param keptOn is notified of expired leases whose revocation failed
+   */
   Expiry(Loop loop, Time time, Lessor lessor, ReplicatedLeases replicated, boolean checkpoints, WorkMetrics work,
       LongConsumer keptOn) {
     this.loop = loop;
@@ -51,7 +53,7 @@ final class Expiry {
     this.lookedNanos = time.monotonicNanos() - Limits.EXPIRY_PAUSE.toNanos();
   }
 
-  /** This member leads from now on, in that term. */
+  /** Records the term in which this member was elected. */
   void begin(long elected) {
     term = elected;
   }
@@ -70,7 +72,7 @@ final class Expiry {
     }
   }
 
-  /** This member leads no more. */
+  /** Called when this member loses leadership. */
   void stop() {
     timer.cancel();
     timerNanos = NEVER;
@@ -119,7 +121,7 @@ final class Expiry {
         if (reply instanceof Reply.Done) {
           work.leaseExpired();
         } else {
-          keptOn.accept(id); // for as long as an alarm CORRUPT holds, for example
+          keptOn.accept(id); // for example, during a CORRUPT alarm
         }
         revoke();
       });

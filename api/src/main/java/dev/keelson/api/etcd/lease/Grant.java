@@ -43,7 +43,7 @@ final class Grant implements Verb<LeaseGrantRequest, LeaseGrantResponse> {
         .thenApply(reply -> response((Reply.LeaseGranted) reply));
   }
 
-  /** Positive, because clients print it as an unsigned number; never 0, which means "choose one". */
+  /** The ID is positive, because clients print it as an unsigned number; never 0, which means "choose one". */
   private long newId() {
     return Math.max(1, chance.getAsLong() & Long.MAX_VALUE);
   }

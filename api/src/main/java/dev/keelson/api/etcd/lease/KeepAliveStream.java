@@ -56,7 +56,7 @@ final class KeepAliveStream extends ServerCall.Listener<LeaseKeepAliveRequest> {
   @Override
   public void onMessage(LeaseKeepAliveRequest request) {
     Headers headers = backend.headers();
-    var response = LeaseKeepAliveResponse.newBuilder() // as etcd, the header is from before the renewal
+    var response = LeaseKeepAliveResponse.newBuilder() // as in etcd, the header predates the renewal
         .setHeader(headers.at(backend.store().revision()))
         .setID(request.getID());
     byte[] question = LeaseQuestion.encode(new LeaseQuestion.Renew(request.getID()));
@@ -70,7 +70,6 @@ final class KeepAliveStream extends ServerCall.Listener<LeaseKeepAliveRequest> {
     end(Status.OK);
   }
 
-  /** The client can receive more. */
   @Override
   public void onReady() {
     order.add(this::readOn);

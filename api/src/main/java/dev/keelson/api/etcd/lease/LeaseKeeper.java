@@ -17,11 +17,11 @@ import java.util.concurrent.CompletableFuture;
 
 /**
  * Tracks the expiry times of leases while this member leads: it follows leases in the store and changes of leadership,
- * answers other members, and proposes to revoke expired leases. All methods return immediately; any thread may call
- * them. State is owned by the loop.
+ * answers queries of other members, and proposes to revoke expired leases. All methods return immediately; any thread
+ * may call them. State is owned by the loop.
  */
 public final class LeaseKeeper implements CommitListener, LeadershipListener, LeaderQueries {
-  /** Of the questions that it answers. */
+  /** The types of leader queries that it handles. */
   public static final Set<Byte> KINDS = Set.of(LeaseQuestion.RENEW, LeaseQuestion.REMAINING);
 
   private final Loop loop;
@@ -44,7 +44,7 @@ public final class LeaseKeeper implements CommitListener, LeadershipListener, Le
     this.expiry = new Expiry(loop, time, lessor, replicated, settings.checkpoints(), work, leaseQueries::keptOn);
   }
 
-  /** No lease ends before this call, which comes after the data of an etcd is taken over. */
+  /** Enables expiry. Must be called after any import of etcd's data. */
   public void start() {
     loop.post(() -> {
       started = true;
@@ -87,7 +87,7 @@ public final class LeaseKeeper implements CommitListener, LeadershipListener, Le
     });
   }
 
-  /** Sorted by what is left of them, where this member knows: as long as it leads. */
+  /** Sorts the leases by remaining TTL on the leader. Other members return them unchanged. */
   CompletableFuture<List<Lease>> inOrder(List<Lease> leases) {
     var sorted = new CompletableFuture<List<Lease>>();
     loop.post(() -> {

@@ -13,7 +13,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Answers questions about remaining times on the leader. Loop-owned.
+ * Handles renewals and TTL queries on the leader. Only the {@link LeaseKeeper}'s loop uses it.
  *
  * <p>Before it answers that a lease is unknown, this member applies everything that any member has acknowledged:
  * another member may just have granted it. A lease that has expired but is not revoked yet cannot be renewed; the
@@ -58,7 +58,7 @@ final class LeaseQueries {
     }
   }
 
-  /** The revocation failed: waiting clients can retry, or have disconnected. */
+  /** Fails the renewals that wait for this lease's revocation, so their clients can retry. */
   void keptOn(long id) {
     List<CompletableFuture<byte[]>> waiting = untilRevoked.remove(id);
     if (waiting != null) {

@@ -2,7 +2,7 @@ package dev.keelson.api.etcd.lease;
 
 import java.nio.ByteBuffer;
 
-/** Questions that members ask the leader about a lease. Both have a number of seconds as the answer. */
+/** A member's query to the leader about a lease. The response is a number of seconds. */
 sealed interface LeaseQuestion {
   /** Renews the lease. Response: the TTL, or 0 if there is no such lease. */
   record Renew(long id) implements LeaseQuestion {}

@@ -23,10 +23,9 @@ public final class LeaseService {
   private LeaseService() {}
 
   /**
-   * The whole service.
+   * Creates the service.
    *
-   * @param keeper knows when leases expire
-   * @param chance random ids of leases; any thread
+   * @param chance a thread-safe source of random lease IDs
    */
   public static ServerServiceDefinition define(
       Backend backend, SpaceGuard space, LeaderLoss leaderLoss, LeaseSettings settings, LeaseKeeper keeper,
@@ -53,14 +52,13 @@ public final class LeaseService {
             LeaseRevokeResponse.newBuilder().setHeader(backend.headers().at(reply.revision())).build());
   }
 
-  /** The leases of this member; as in etcd, without asking others. */
+  /** Reads the leases from local state, as etcd does. */
   private static List<Lease> leases(Backend backend) {
     try (View view = backend.store().view()) {
       return view.leases();
     }
   }
 
-  /** Those that end first come first, as in etcd. */
   private static LeaseLeasesResponse list(Backend backend, List<Lease> leases) {
     var response = LeaseLeasesResponse.newBuilder().setHeader(backend.headers().at(backend.store().revision()));
     leases.forEach(lease -> response.addLeases(LeaseStatus.newBuilder().setID(lease.id())));

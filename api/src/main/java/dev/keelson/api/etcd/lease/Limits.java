@@ -4,27 +4,26 @@ import java.time.Duration;
 
 /** The limits of the lease service; most are etcd's. */
 final class Limits {
-  /** As etcd: so that a TTL in nanoseconds is still a long. */
+  /** The largest TTL whose nanoseconds fit in a long. */
   static final long TTL_SECONDS_MAX = 9_000_000_000L;
 
-  /** As etcd: the leader looks for ended leases this often at most. */
+  /** The minimum interval between checks for expired leases. */
   static final Duration EXPIRY_PAUSE = Duration.ofMillis(500);
 
-  /** As etcd: a thousand a second. */
+  /** Limits expiry to a thousand leases per second. */
   static final int EXPIRIES_PER_LOOK_MAX = 500;
 
-  /** As etcd: revocations that wait for the log at one time. */
   static final int REVOCATIONS_IN_FLIGHT_MAX = 16;
 
-  /** As etcd: remaining times in one log entry. */
+  /** The number of remaining TTLs in one log entry. */
   static final int CHECKPOINTS_PER_LOOK_MAX = 1_000;
 
-  /** Renewals of one stream that are on their way to the leader: enough to share a round, little to hold. */
+  /** The limit per stream: enough to share a round trip to the leader, with little memory. */
   static final int RENEWALS_IN_FLIGHT_MAX = 32;
 
   private Limits() {}
 
-  /** The shortest lease: one that a client can renew although the leader changes in between; as etcd. */
+  /** Returns etcd's minimum TTL, which lets a client renew a lease across a leader election. */
   static long ttlSecondsMin(Duration electionTimeout) {
     return Math.ceilDiv(electionTimeout.toMillis() * 3 / 2, 1_000);
   }

@@ -9,6 +9,6 @@ import java.util.function.Function;
 /** Checks each request of a keep-alive stream, because each names a lease. Called on event loops; must not block. */
 @FunctionalInterface
 public interface RenewalCheck {
-  /** For one stream: fails with the status of the refusal unless the caller may send the request. */
+  /** Returns the check for one stream, which fails with a gRPC status unless the caller may send the request. */
   Function<LeaseKeepAliveRequest, CompletableFuture<Void>> ofRenewals(Metadata headers, Attributes connection);
 }

@@ -10,9 +10,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** The leases in the store, and the way to change them. */
+/** Reads leases from the store and proposes changes to them. */
 record ReplicatedLeases(Store store, Replica replica, Duration timeout) {
-  /** As they are now; may block. */
+  /** Reads all leases from local state. May block. */
   List<Lease> all() {
     try (View view = store.view()) {
       return view.leases();
@@ -24,7 +24,7 @@ record ReplicatedLeases(Store store, Replica replica, Duration timeout) {
     return replica.proposeInTerm(term, command, timeout);
   }
 
-  /** Completes when this member is sure to lead and has applied what was acknowledged anywhere. */
+  /** Completes when this member has confirmed its leadership and applied all acknowledged writes. */
   CompletableFuture<Void> confirm() {
     return replica.readBarrier(timeout);
   }

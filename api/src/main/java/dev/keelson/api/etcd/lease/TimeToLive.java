@@ -12,7 +12,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** {@code Lease.LeaseTimeToLive}: the leader knows the remaining time, this member the rest. */
+/** {@code Lease.LeaseTimeToLive}: gets the remaining TTL from the leader, and the rest from the local store. */
 final class TimeToLive implements Verb<LeaseTimeToLiveRequest, LeaseTimeToLiveResponse> {
   private static final long UNKNOWN = -1;
 
@@ -48,7 +48,7 @@ final class TimeToLive implements Verb<LeaseTimeToLiveRequest, LeaseTimeToLiveRe
     }
   }
 
-  /** Either of the two may have seen the lease's end first: then there is no such lease. */
+  /** Reports an unknown lease if either the leader or this member has seen it end. */
   private static LeaseTimeToLiveResponse response(LeaseTimeToLiveResponse.Builder replicated, long seconds) {
     if (seconds == UNKNOWN || replicated.getGrantedTTL() == 0) {
       return replicated.clearGrantedTTL().clearKeys().setTTL(UNKNOWN).build();

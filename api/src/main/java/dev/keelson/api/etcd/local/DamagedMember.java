@@ -26,7 +26,7 @@ import java.util.Locale;
  * @param logDirectory {@code --wal-dir}, or empty
  */
 public record DamagedMember(Path dataDirectory, String logDirectory) {
-  /** As a restore names what it moves aside, so that {@code keelson reset} deletes both. */
+  /** The same prefix as for the files that a restore moves aside, so {@code keelson reset} deletes both kinds. */
   private static final String COPY_PREFIX = "replaced-";
   private static final DateTimeFormatter STAMP =
       DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss", Locale.ROOT).withZone(ZoneOffset.UTC);
@@ -66,7 +66,7 @@ public record DamagedMember(Path dataDirectory, String logDirectory) {
     return Files.exists(unlocked().path().resolve(name)) ? nextCopy(now.plusSeconds(1)) : name;
   }
 
-  /** The disk space that would be left beside a second store of this size. */
+  /** The disk space that would remain after creating a second store of the same size. */
   public long spareBytes() throws IOException {
     long free = Files.getFileStore(unlocked().path()).getUsableSpace();
     if (Files.notExists(unlocked().store())) {

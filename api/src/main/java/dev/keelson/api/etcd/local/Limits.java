@@ -4,19 +4,16 @@ import java.time.Duration;
 
 /** The limits of in-process access, each with its reason. */
 final class Limits {
-  /**
-   * A range ends early when it holds this much: callers read a large key space in steps, and ten of them must not fill
-   * the memory of the process.
-   */
+  /** The size at which a range is cut off, so that ten concurrent readers of a large key space fit in memory. */
   static final long RANGE_BYTES_MAX = 8 << 20;
 
   /**
-   * Batches of events that wait for their reader. The hub cuts them at a quarter of a mebibyte and remembers where a
-   * slow watch has to go on, so more would only cost memory.
+   * The number of event batches queued for a reader. The hub limits a batch to 256 KiB and resumes a slow watch where
+   * it stopped, so more would only cost memory.
    */
   static final int WATCH_BATCHES_MAX = 8;
 
-  /** What a small request takes in the log beside key and value. */
+  /** The size of a small request in the log, excluding key and value. */
   static final int REQUEST_OVERHEAD_BYTES = 64;
 
   /**

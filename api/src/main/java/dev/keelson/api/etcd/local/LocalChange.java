@@ -30,7 +30,7 @@ public sealed interface LocalChange {
   /**
    * A key was put or deleted.
    *
-   * @param row of a deletion: the key and the revision only
+   * @param row the new version; a deletion has only the key and the revision
    */
   record LocalEvent(boolean deletion, LocalRow row) {}
 }

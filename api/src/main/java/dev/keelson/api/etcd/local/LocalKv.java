@@ -30,7 +30,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
 
 /**
- * In-process access to the member's keys and values. Any thread; never waits.
+ * In-process access to the member's keys and values. Thread-safe and non-blocking.
  *
  * <p>Futures fail with exceptions that {@link Errors#status} understands. They may complete on the member's own
  * threads, so what is chained to them must be short. An empty {@code to} means "this key alone", as in etcd. Callers
@@ -45,7 +45,9 @@ public final class LocalKv {
   private final LongSupplier chance;
   private final Optional<Compare> fence;
 
-  /** @param chance random ids of leases; any thread */
+  /**
+   * @param chance a thread-safe source of random lease IDs
+   */
   public LocalKv(Backend backend, SpaceGuard space, WatchHub hub, LongSupplier chance) {
     this.backend = backend.withGrace(Limits.GRACE);
     this.probes = backend.reads();
@@ -66,7 +68,7 @@ public final class LocalKv {
     this.fence = Optional.of(fence);
   }
 
-  /** The same store, where {@link #put} and {@link #delete} also require that {@code key} is at {@code revision}. */
+  /** Returns a copy whose {@link #put} and {@link #delete} also require that {@code key} is at {@code revision}. */
   public LocalKv fencedBy(byte[] key, long revision) {
     return new LocalKv(this, isAt(KeyRange.single(Bytes.wrap(key)), revision));
   }
@@ -80,7 +82,7 @@ public final class LocalKv {
     return StoreState.of(backend);
   }
 
-  /** The store's revision, at least that of whatever any member had acknowledged before the call. */
+  /** Returns the store's revision, linearizably. */
   public CompletableFuture<Long> revision() {
     return backend.reads().confirmed().thenApply(_ -> backend.store().revision());
   }
@@ -120,7 +122,7 @@ public final class LocalKv {
     return put(key, value, expectedRevision, lease, List.of());
   }
 
-  /** Also puts {@code attached} in the same revision. The caller asks {@link #hasSpare} for them first. */
+  /** Also puts {@code attached} in the same revision. The caller must check {@link #hasSpare} first. */
   public CompletableFuture<LocalSwap> put(
       byte[] key, byte[] value, long expectedRevision, long lease, List<Map.Entry<byte[], byte[]>> attached) {
     if (!space.allows(Cost.ofPut(key.length, value.length))) {
@@ -135,7 +137,7 @@ public final class LocalKv {
     return delete(key, expectedRevision, List.of());
   }
 
-  /** Also puts {@code attached} in the same revision. The caller asks {@link #hasSpare} for them first. */
+  /** Also puts {@code attached} in the same revision. The caller must check {@link #hasSpare} first. */
   public CompletableFuture<LocalSwap> delete(
       byte[] key, long expectedRevision, List<Map.Entry<byte[], byte[]>> attached) {
     var delete = new Command.DeleteRange(KeyRange.single(Bytes.wrap(key)), false);
@@ -163,7 +165,7 @@ public final class LocalKv {
     return space.quotaBytes();
   }
 
-  /** Gives the new lease's id. */
+  /** Returns the new lease's ID. */
   public CompletableFuture<Long> grantLease(long ttlSeconds) {
     if (!space.allows(Cost.LEASE_GRANT)) {
       return space.refuse();
@@ -172,7 +174,7 @@ public final class LocalKv {
     return backend.proposals().submit(new Command.GrantLease(id, ttlSeconds)).thenApply(_ -> id);
   }
 
-  /** Renews the lease of a key. Gives false if the key is absent or has no lease. */
+  /** Renews the lease of a key. Returns false if the key is absent or has no lease. */
   public CompletableFuture<Boolean> renew(byte[] key) {
     return range(key, new byte[0], 1, 0).thenCompose(found -> {
       long lease = found.rows().isEmpty() ? 0 : found.rows().getFirst().lease();
@@ -180,7 +182,7 @@ public final class LocalKv {
     });
   }
 
-  /** Gives up history below {@code revision}. */
+  /** Discards the history below {@code revision}. */
   public CompletableFuture<Void> compact(long revision) {
     return backend.proposals().submit(new Command.Compact(revision)).thenAccept(_ -> {});
   }
@@ -188,7 +190,7 @@ public final class LocalKv {
   /**
    * Watches every change between {@code from} and {@code to}.
    *
-   * @param startRevision the first one to deliver
+   * @param startRevision the first revision to deliver
    */
   public LocalWatch watch(byte[] from, byte[] to, long startRevision) {
     var watch = new LocalWatch(hub);

@@ -17,7 +17,7 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
- * In-process access to the list of members, with the checks of etcd's Cluster service. Any thread; never waits.
+ * In-process access to the list of members, with the checks of etcd's Cluster service. Thread-safe and non-blocking.
  *
  * <p>Futures fail with exceptions that {@link Errors#status} understands.
  */
@@ -45,28 +45,28 @@ public final class LocalMembers {
     return backend.reads().confirmed().thenCompose(_ -> listLocally());
   }
 
-  /** The members as this one has them; works without a majority. */
+  /** Returns the members from local state, which needs no majority. */
   public CompletableFuture<List<LocalMember>> listLocally() {
     return changes.list().thenApply(members -> members.stream().map(member ->
         new LocalMember(member.id(), member.name(), member.peerUrls(), member.clientUrls(), member.learner()))
         .toList());
   }
 
-  /** Whether that is this member, or one to which it has a connection. */
+  /** Whether the ID belongs to this member or to a connected peer. */
   public boolean isConnected(long id) {
     return id == selfId() || backend.replica().connectedFor(id).isPresent();
   }
 
   /**
-   * Calls {@code listener} with the voters that this member has lost as the leader, soon and after each change: true
-   * for one that is down or has stepped aside, false for one that hangs. The listener must not block.
+   * Reports the voters that this member, as the leader, has lost: shortly after this call and on each change. The value
+   * is true for a voter that is down or has stepped aside, and false for one that hangs. The listener must not block.
    */
   public void onLost(Consumer<Map<Long, Boolean>> listener) {
     backend.replica().onLostMembers(lost -> listener.accept(lost.entrySet().stream()
         .collect(Collectors.toMap(Map.Entry::getKey, each -> each.getValue() != MemberLoss.HUNG))));
   }
 
-  /** As {@link #onLost}, but only with those that have stepped aside. */
+  /** Like {@link #onLost}, but reports only the voters that have stepped aside. */
   public void onAside(Consumer<Set<Long>> listener) {
     backend.replica().onLostMembers(lost -> listener.accept(
         lost.keySet().stream().filter(id -> lost.get(id) == MemberLoss.ASIDE).collect(Collectors.toSet())));
@@ -90,7 +90,7 @@ public final class LocalMembers {
     return backend.replica().status().leads();
   }
 
-  /** From now on, this member hands leadership on whenever it gets it. */
+  /** Makes this member transfer leadership to another whenever it is elected. */
   public void avoidLeadership() {
     backend.replica().avoidLeadership();
   }
@@ -100,7 +100,7 @@ public final class LocalMembers {
     return backend.replica().transferLeadership(id, timeout);
   }
 
-  /** Gives the new learner's id. {@code peerUrls} are valid and sorted. */
+  /** Returns the new learner's id. {@code peerUrls} are valid and sorted. */
   public CompletableFuture<Long> addLearner(List<String> peerUrls) {
     return changes.add(peerUrls, true).thenApply(ClusterService::changed).thenApply(Outcome.Changed::id);
   }

@@ -22,7 +22,6 @@ public final class LocalRow {
     return row.lease();
   }
 
-  /** Of the change that made this version. */
   public long modRevision() {
     return row.modRevision();
   }

@@ -33,8 +33,8 @@ public final class LocalWatch implements AutoCloseable {
   }
 
   /**
-   * Asks for {@link LocalChange.Progress}. What this member had applied before the call is covered by it. A watch that
-   * is behind gets none: ask again.
+   * Requests a {@link LocalChange.Progress} that covers everything applied before the call. A watch that is behind gets
+   * none, so the caller must retry.
    */
   public void requestProgress() {
     hub.requestProgress(inbox);
@@ -46,7 +46,7 @@ public final class LocalWatch implements AutoCloseable {
     inbox.arrived.add(new LocalChange.Closed());
   }
 
-  /** Filled by the hub's loop. The queue is bounded by the refusal of events; what else comes is one message each. */
+  /** Filled by the hub's loop. It refuses events when full, and the final messages come once, so it is bounded. */
   private static final class Inbox implements WatchSink {
     private final LinkedBlockingQueue<LocalChange> arrived = new LinkedBlockingQueue<>();
     private final AtomicBoolean waitsForSpace = new AtomicBoolean();

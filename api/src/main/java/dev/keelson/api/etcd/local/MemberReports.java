@@ -25,8 +25,8 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state of each member, for {@code keelson status}. Members get each other's from a page of the peer port, so one
- * server can report on all, also without a leader. Any thread.
+ * Reports the state of members for {@code keelson status}. Each member serves its report on the peer port, so any
+ * server can collect all reports, even without a leader. Thread-safe.
  */
 public final class MemberReports {
   private static final String PAGE = "/keelson/status";
@@ -49,12 +49,12 @@ public final class MemberReports {
     this.tls = tls;
   }
 
-  /** Begins to report. The replica needs {@link #pages} first. */
+  /** Starts reporting. It is separate from the constructor because the replica is created with {@link #pages}. */
   public void start(Store store, Replica replica, long quotaBytes) {
     source = new Source(store, replica, quotaBytes);
   }
 
-  /** Lets a part of the surrounding program add fields to the report. That runs on a reader thread; keep it short. */
+  /** Lets a part of the surrounding program add fields to the report. Runs on a reader thread; must be quick. */
   public void extend(Consumer<ObjectNode> fields) {
     extensions.add(fields);
   }
@@ -67,7 +67,7 @@ public final class MemberReports {
     handlers.put(prefix, handler);
   }
 
-  /** The other pages of the peer port, and that of the report. */
+  /** Adds the report and the registered handlers to the other pages of the peer port. */
   public PeerPages pages(PeerPages others, Executor readers) {
     return (method, path) -> {
       for (var handler : handlers.entrySet()) {
@@ -136,7 +136,7 @@ public final class MemberReports {
     return fetch(member.peerUrls(), FORMAT_ANSWER_MAX).path(NEWEST_FORMAT).asInt(DataFormat.FIRST);
   }
 
-  /** Calls what another member {@linkplain #serve serves}; the result has no fields if it does not. Blocks. */
+  /** Calls another member's {@linkplain #serve handler}. The result has no fields if there is none. Blocks. */
   public ObjectNode post(Member member, String path, Duration timeout) throws IOException {
     return body(PageClient.post(first(member.peerUrls()), path, tls, timeout));
   }

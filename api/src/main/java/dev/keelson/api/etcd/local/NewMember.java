@@ -43,7 +43,7 @@ public final class NewMember implements AutoCloseable {
     }
   }
 
-  /** Gives up the data of a stopped member in one step; {@link #open} deletes it. */
+  /** Atomically moves a stopped member's data aside. The next {@link #open} deletes it. */
   public static void discard(Path dataDirectory) throws DirectoryException, IOException {
     try (var directory = DataDirectory.open(dataDirectory)) {
       Files.move(directory.path(), dataDirectory.resolve(DISCARDED), StandardCopyOption.ATOMIC_MOVE);
@@ -60,7 +60,7 @@ public final class NewMember implements AutoCloseable {
     }
   }
 
-  /** Makes it the directory of one of {@code members}, which the cluster has just added. */
+  /** Writes the identity of the member that the cluster has just added. */
   public void join(long clusterId, long memberId, List<LocalMember> members) throws DirectoryException {
     directory.remember(identity(clusterId, memberId, members));
   }

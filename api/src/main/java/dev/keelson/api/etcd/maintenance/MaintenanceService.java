@@ -19,10 +19,10 @@ public final class MaintenanceService {
   private MaintenanceService() {}
 
   /**
-   * The whole service.
+   * Creates the service.
    *
    * @param timeout how long a leader transfer may take
-   * @param directory for snapshots on their way
+   * @param directory the directory for temporary snapshot files
    */
   public static ServerServiceDefinition define(
       Backend backend, ClusterVersion version, Quota quota, Duration timeout, Path directory) {
@@ -44,7 +44,7 @@ public final class MaintenanceService {
         .build();
   }
 
-  /** Starts a compaction of files and answers at once: nothing stops meanwhile. The answer has no header, as etcd's. */
+  /** Starts a file compaction in the background and responds at once. As in etcd, the response has no header. */
   private static CompletableFuture<DefragmentResponse> defragment(Store store, SlowTasks slowTasks) {
     CompletableFuture<Boolean> work = slowTasks.run(() -> {
       store.compactFiles();

@@ -1,8 +1,9 @@
 /**
- * The Maintenance service: Status, Alarm, Hash, HashKV, Defragment, MoveLeader, Downgrade. Snapshot is in {@link
- * dev.keelson.api.etcd.backup}.
+ * The Maintenance service: Status, Alarm, Hash, HashKV, Defragment, MoveLeader, Downgrade. Snapshot is in
+ * {@link dev.keelson.api.etcd.backup}.
  *
- * <p>Enter at {@link dev.keelson.api.etcd.maintenance.MaintenanceService}. There is no state.
+ * <p>Start at {@link dev.keelson.api.etcd.maintenance.MaintenanceService}. It is stateless. Calls start on their
+ * connection's event loop, and hashes and defragmentation run on the thread for slow tasks.
  *
  * <p>Must not know: RocksDB, Ratis, HTTP.
  */

@@ -17,9 +17,9 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * A new cluster as its first members describe it.
+ * The initial membership of a cluster, from flags or discovery, from which this member derives its identity.
  *
- * @param peerUrls of all members, by name
+ * @param peerUrls the peer URLs of all members, by name
  */
 public record Bootstrap(String ownName, List<String> ownPeerUrls, Map<String, List<String>> peerUrls, String token) {
   public Bootstrap {
@@ -55,15 +55,12 @@ public record Bootstrap(String ownName, List<String> ownPeerUrls, Map<String, Li
     return new Bootstrap(ownName, ownPeerUrls, members, token);
   }
 
-  /**
-   * With the members that register in a directory of another etcd, where this one registers too. Blocks until there are
-   * enough.
-   */
+  /** Registers with a v2 discovery service and returns the discovered cluster. Blocks until it is complete. */
   public Bootstrap registered(URI directory, Proxy proxy) throws DirectoryException {
     return registered(new DiscoveryKeys(directory, proxy));
   }
 
-  /** The same through the v3 API. */
+  /** Registers with a v3 discovery service and returns the discovered cluster. Blocks until it is complete. */
   public Bootstrap registered(DiscoveryCluster cluster) throws DirectoryException {
     try (var keys = DiscoveryV3Keys.open(cluster)) {
       return registered(keys);
@@ -78,7 +75,7 @@ public record Bootstrap(String ownName, List<String> ownPeerUrls, Map<String, Li
     return new Bootstrap(ownName, ownPeerUrls, new DiscoveryService(registry, memberId).join(self), token);
   }
 
-  /** Derives the ids, or says why this description cannot be right. */
+  /** Derives the cluster and member IDs. Throws if the member list is invalid. */
   public Identity identity() throws DirectoryException {
     List<String> listed = ownListed();
     List<Member> members = peerUrls.values().stream()
@@ -93,13 +90,13 @@ public record Bootstrap(String ownName, List<String> ownPeerUrls, Map<String, Li
     return new Bootstrap(ownName, ownPeerUrls, Map.of(ownName, ownPeerUrls), token);
   }
 
-  /** The URLs of other members that can be asked about an existing cluster. */
+  /** The URLs of other members that can be queried about an existing cluster. */
   public List<String> otherPeerUrls() throws DirectoryException {
     List<String> own = ownListed();
     return peerUrls.values().stream().flatMap(List::stream).filter(url -> !own.contains(url)).sorted().toList();
   }
 
-  /** Finds this member among those of a running cluster, or says why this description cannot be right. */
+  /** Finds this member in a running cluster. Throws if the member lists do not match. */
   public Identity joining(long clusterId, List<Member> members) throws DirectoryException {
     List<String> own = ownListed();
     if (members.size() != peerUrls.size()) {
@@ -152,7 +149,7 @@ public record Bootstrap(String ownName, List<String> ownPeerUrls, Map<String, Li
     }
   }
 
-  /** As addresses, because both lists may name the same host differently. */
+  /** Resolves URLs to addresses, because two lists may name the same host differently. */
   private static Set<String> resolved(List<String> urls) {
     Set<String> addresses = new HashSet<>();
     for (String url : urls) {

@@ -18,7 +18,7 @@ import java.util.Optional;
 /**
  * {@code <data-dir>/member}: the identity, the store and the Raft log, locked against a second process.
  *
- * <p>It is a lock of the operating system, so it always ends with the process.
+ * <p>The operating system releases the lock when the process exits. Instances have no mutable fields.
  */
 public final class DataDirectory implements AutoCloseable {
   private final Path member;
@@ -48,12 +48,12 @@ public final class DataDirectory implements AutoCloseable {
     }
   }
 
-  /** For reading only, while the member may run. */
+  /** Opens the directory without the lock, for reading while the member may be running. */
   public static DataDirectory unlocked(Path dataDirectory) {
     return new DataDirectory(dataDirectory.resolve("member"), () -> { });
   }
 
-  /** A directory in which others may write, such as /tmp, is not this member's alone. */
+  /** Leaves the mode of a world-writable data directory such as /tmp alone, since others use it too. */
   private static void restrict(Path dataDirectory, Path member) throws IOException {
     if (!Files.getPosixFilePermissions(dataDirectory).contains(PosixFilePermission.OTHERS_WRITE)) {
       PrivateFiles.restrict(dataDirectory);
@@ -99,7 +99,7 @@ public final class DataDirectory implements AutoCloseable {
     return Optional.of(member.resolve("snap").resolve("db")).filter(Files::exists);
   }
 
-  /** Where that etcd has its write-ahead log by default. */
+  /** Returns the default location of etcd's write-ahead log. */
   public Path etcdLog() {
     return member.resolve("wal");
   }
@@ -107,7 +107,7 @@ public final class DataDirectory implements AutoCloseable {
   /** Writes the identity of this member, which never changes. */
   public void remember(Identity identity) throws DirectoryException {
     try {
-      Files.deleteIfExists(appliedMark()); // of an earlier member whose other files were removed
+      Files.deleteIfExists(appliedMark()); // left by an earlier member whose other files were removed
       identityFile.write(identity);
     } catch (IOException failed) {
       throw new DirectoryException("cannot write the identity to " + member + ": " + failed
@@ -152,7 +152,7 @@ public final class DataDirectory implements AutoCloseable {
     return member.resolve("checkpoints");
   }
 
-  /** Names the last entry that was applied. */
+  /** Returns the file that records the last applied entry. */
   public Path appliedMark() {
     return AppliedMark.beside(checkpoints());
   }

@@ -5,7 +5,7 @@ import java.util.List;
 
 /**
  * The keys of another etcd under which new members register. Calls block. An {@link IOException} means that the other
- * etcd does not answer now; what it refuses for good is a {@link Refusal}.
+ * etcd is unavailable for now, and a {@link Refusal} is a permanent error.
  */
 interface DiscoveryRegistry {
   int KEY_NOT_FOUND = 100;
@@ -15,14 +15,14 @@ interface DiscoveryRegistry {
   record Entry(String name, String value, long createdIndex) {}
 
   /**
-   * What a directory contains.
+   * The content of a directory.
    *
-   * @param entries without hidden ones, in the order in which they were created
-   * @param index of the last change that is included
+   * @param entries the entries that are not hidden, in creation order
+   * @param index the index of the last included change
    */
   record Listing(List<Entry> entries, long index) {}
 
-  /** The etcd answers with an error, in etcd's words. */
+  /** An error response of the other etcd, with its message. */
   final class Refusal extends Exception {
     private static final long serialVersionUID = 1L;
     private final int code;
@@ -40,7 +40,7 @@ interface DiscoveryRegistry {
   /** Where the keys are, for messages. */
   String location();
 
-  /** What names a new cluster, for messages: {@code URL} or {@code token}. */
+  /** Returns the word for a cluster's identifier in messages: {@code URL} or {@code token}. */
   String identifier();
 
   /** Fails with {@link #KEY_NOT_FOUND} if the key does not exist. */

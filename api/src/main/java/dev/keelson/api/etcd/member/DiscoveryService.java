@@ -14,10 +14,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Where the members of a new cluster register to find each other, as etcd does it. The registry has a key for each
- * member, with its name and peer URLs, and {@code _config/size} with their number.
+ * Runs etcd's discovery protocol, in which the members of a new cluster register to find each other. The registry has a
+ * key for each member, with its name and peer URLs, and {@code _config/size} with their number.
  *
- * @param memberId in hexadecimal: the key of this member
+ * @param memberId this member's ID in hexadecimal, which is its key
  */
 record DiscoveryService(DiscoveryRegistry keys, String memberId) {
   private static final Logger LOG = LoggerFactory.getLogger(DiscoveryService.class);
@@ -98,7 +98,7 @@ record DiscoveryService(DiscoveryRegistry keys, String memberId) {
     }
   }
 
-  /** The first ones, as many as the cluster has. Fails when there are enough without this member. */
+  /** Returns the first {@code size} registrations. Fails if the cluster is full without this member. */
   private Listing members(int size) throws IOException, Refusal, DirectoryException {
     var found = keys.list();
     var first = found.entries().subList(0, Math.min(size, found.entries().size()));

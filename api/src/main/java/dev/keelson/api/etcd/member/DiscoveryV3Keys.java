@@ -33,7 +33,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** The keys under {@code /_etcd/registry/TOKEN} in another cluster, through the v3 API. */
+/**
+ * The registry of v3 discovery: the keys under {@code /_etcd/registry/TOKEN} in another cluster. Only the thread that
+ * starts the member uses it.
+ */
 final class DiscoveryV3Keys implements DiscoveryRegistry, AutoCloseable {
   private static final int RECEIVE_BYTES_MAX = 4 << 20;
   /** After this time the keys are read again, because the member that is watched may have lost its cluster. */

@@ -8,9 +8,9 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Copies the store's data format into the identity file. After a kill, the new format may be only in the log, and an
- * older release would start and take part in elections before it stopped there.
+ * older release would start and take part in elections before it reached that entry.
  *
- * <p>It holds up the applying thread for one small file, once for each format.
+ * <p>It blocks the applying thread for one small file, once for each format.
  */
 public final class FormatMark implements CommitListener {
   private static final Logger LOG = LoggerFactory.getLogger(FormatMark.class);
@@ -35,7 +35,7 @@ public final class FormatMark implements CommitListener {
     update();
   }
 
-  /** Also needed at the start, for the entries that were replayed before this listened. */
+  /** Writes the format. Also called at the start, for entries that were replayed before this listener was added. */
   public void update() {
     try {
       directory.raiseFormat(store.format());

@@ -6,8 +6,8 @@ import java.util.List;
 /**
  * The ids of this member and its cluster. Chosen once, when the data directory is created.
  *
- * @param members as the cluster began, or as this member found them; the store knows later ones
- * @param joined whether the cluster was there before this member
+ * @param members the members at the time this one was created; later changes are in the store
+ * @param joined whether the cluster existed before this member
  */
 public record Identity(long clusterId, long memberId, List<Member> members, boolean joined) {
   public Identity {

@@ -14,7 +14,7 @@ import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Publishes this member's name and client URLs to the cluster, and tries again until that succeeds. */
+/** Publishes this member's name and client URLs to the cluster, retrying until it succeeds. Does not block. */
 public final class Publisher {
   private static final Logger LOG = LoggerFactory.getLogger(Publisher.class);
   private static final Duration RETRY_PAUSE = Duration.ofMillis(100);
@@ -29,14 +29,14 @@ public final class Publisher {
     this.timeout = timeout;
   }
 
-  /** A member publishes its client URLs through the log, so it then has all entries from before its first start. */
+  /** Whether the store has the member's client URLs, and thus all entries from before its first start. */
   public static boolean isPublished(Store store, long memberId) {
     try (View view = store.view()) {
       return view.members().stream().anyMatch(member -> member.id() == memberId && !member.clientUrls().isEmpty());
     }
   }
 
-  /** Completes when this member has applied its own announcement. Only then may it say that it is ready. */
+  /** Completes when this member has applied its own announcement. Only then is the member ready. */
   public CompletableFuture<Void> publish(String name, List<String> clientUrls) {
     var announcement = new Command.PublishMember(identity.memberId(), name, clientUrls);
     return replica.propose(new Command.BootstrapMembers(identity.members()), timeout)
@@ -60,7 +60,7 @@ public final class Publisher {
     if (failure.getCause() instanceof ReplicationException cause && cause.kind() == ReplicationException.Kind.STOPPED) {
       return CompletableFuture.failedFuture(cause);
     }
-    if (!replica.isAside()) { // then each attempt fails at once, and the log would fill the rest of the disk
+    if (!replica.isAside()) { // when aside, each attempt fails at once, and warnings would fill the disk
       LOG.atWarn()
           .addKeyValue("local-member-id", Long.toHexString(identity.memberId()))
           .addKeyValue("error", String.valueOf(failure.getMessage()))

@@ -28,7 +28,7 @@ public record RunningCluster(long clusterId, List<Member> members) {
 
   private static final Logger LOG = LoggerFactory.getLogger(RunningCluster.class);
 
-  /** For each member that is asked: connection, TLS handshake and response together. */
+  /** The timeout per member, for connection, TLS handshake and response together. */
   private static final Duration ANSWER_MAX = Duration.ofSeconds(30);
 
   private static final int HEXADECIMAL = 16;
@@ -40,9 +40,9 @@ public record RunningCluster(long clusterId, List<Member> members) {
   }
 
   /**
-   * Asks one after the other until one answers. Blocks.
+   * Queries the URLs in order until one responds. Blocks.
    *
-   * @param tls for URLs that begin with https or unixs
+   * @param tls the TLS settings for https and unixs URLs
    */
   public static RunningCluster ask(List<String> peerUrls, Optional<PeerTls> tls) throws DirectoryException {
     List<String> failures = new ArrayList<>();

@@ -13,7 +13,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Continues without the other members when their majority is lost for good ({@code --force-new-cluster}). They are
+ * Continues without the other members when their majority is permanently lost ({@code --force-new-cluster}). They are
  * removed from the member list, and their ids cannot be used again. The cluster keeps its id.
  */
 public final class SoleMember {
@@ -23,20 +23,19 @@ public final class SoleMember {
   private final Replica replica;
   private final Duration timeout;
 
-  /** For one member that votes alone. */
   public SoleMember(Identity identity, Replica replica, Duration timeout) {
     this.identity = identity;
     this.replica = replica;
     this.timeout = timeout;
   }
 
-  /** Blocks until the log has it. Does nothing when there are no others any more. */
+  /** Removes all other members, and blocks until the removals are applied. Idempotent. */
   public void strikeOthers(Store store) throws IOException {
     LOG.atInfo()
         .addKeyValue("cluster-id", Long.toHexString(identity.clusterId()))
         .addKeyValue("local-member-id", Long.toHexString(identity.memberId()))
         .log("forcing restart member");
-    propose(new Command.BootstrapMembers(identity.members())); // after it, the store has all of the log
+    propose(new Command.BootstrapMembers(identity.members())); // also waits until the whole log is applied
     for (Member member : members(store)) {
       if (member.id() != identity.memberId()) {
         propose(new Command.RemoveMember(member.id()));

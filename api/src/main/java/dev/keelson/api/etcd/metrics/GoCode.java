@@ -2,7 +2,7 @@ package dev.keelson.api.etcd.metrics;
 
 import io.grpc.Status;
 
-/** What Go calls a status code: the value of the label {@code grpc_code}. */
+/** Maps gRPC status codes to Go's names, as used in the label {@code grpc_code}. */
 public final class GoCode {
   private GoCode() {}
 

@@ -22,7 +22,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Counts calls like go-grpc-prometheus: every series of every known method exists from the start, with the value 0. */
+/**
+ * Counts calls like go-grpc-prometheus: every series of every known method exists from the start, with the value 0.
+ * Thread-safe.
+ */
 public final class GrpcMetrics implements CallMetrics {
   /** The default buckets of Prometheus' Go library. */
   private static final List<Double> HANDLING_BOUNDS_SECONDS =
@@ -119,7 +122,7 @@ public final class GrpcMetrics implements CallMetrics {
         .toList());
   }
 
-  /** The counters of one method, found once. */
+  /** The counters of one method. */
   private static final class Series {
     private final LongAdder started = new LongAdder();
     private final LongAdder received = new LongAdder();

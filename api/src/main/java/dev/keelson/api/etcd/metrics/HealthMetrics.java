@@ -5,7 +5,7 @@ import dev.keelson.serving.metrics.MetricVector;
 import java.util.List;
 import java.util.concurrent.atomic.LongAdder;
 
-/** Counts the results of the health pages. */
+/** Counts the results of the health pages. Thread-safe. */
 public final class HealthMetrics {
   private final LongAdder success = new LongAdder();
   private final LongAdder failures = new LongAdder();
@@ -14,12 +14,12 @@ public final class HealthMetrics {
   private final MetricVector last = new MetricVector(Family.Kind.GAUGE, "etcd_server_healthcheck",
       "The result of each kind of healthcheck.", "name", "type");
 
-  /** {@code /health} has answered. */
+  /** Counts a result of {@code /health}. */
   public void health(boolean healthy) {
     (healthy ? success : failures).increment();
   }
 
-  /** A check of {@code /livez} or {@code /readyz} has ended. */
+  /** Counts the result of one check of {@code /livez} or {@code /readyz}. */
   public void checked(String type, String name, boolean healthy) {
     checks.increment(name, healthy ? "success" : "error", type);
     last.set(healthy ? 1 : 0, name, type);

@@ -2,5 +2,5 @@ package dev.keelson.api.etcd.metrics;
 
 import java.util.function.Supplier;
 
-/** What a member reports about itself, besides its counters. */
+/** The ID, versions and quota that a member reports as metrics. */
 public record MemberFacts(long memberId, String serverVersion, Supplier<String> clusterVersion, long quotaBytes) {}

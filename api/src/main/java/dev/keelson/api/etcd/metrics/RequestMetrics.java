@@ -12,7 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
-/** The duration of reads and proposals on this member, by etcd's request types. Any thread. */
+/** The duration of reads and proposals on this member, by etcd's request types. Thread-safe. */
 public final class RequestMetrics {
   private final SystemTime time = SystemTime.CLOCK;
   private final Map<String, Timings> succeeded = new ConcurrentHashMap<>();

@@ -5,7 +5,9 @@ import dev.keelson.base.time.SystemTime;
 import dev.keelson.serving.metrics.Family;
 import java.util.List;
 
-/** The time that the watch loop takes to encode and queue responses, under the names of etcd's send loop. */
+/**
+ * The time that the watch loop takes to encode and queue responses, under the names of etcd's send loop. Thread-safe.
+ */
 public final class WatchMetrics {
   private static final String PREFIX = "etcd_debugging_server_watch_send_loop_";
 
@@ -26,7 +28,7 @@ public final class WatchMetrics {
     perEvent.add(nanos / Math.max(1, events));
   }
 
-  /** For a response that creates, refuses or cancels a watcher. */
+  /** Records a response that creates, refuses or cancels a watcher. */
   public void sentControl(long start) {
     control.add(now() - start);
   }

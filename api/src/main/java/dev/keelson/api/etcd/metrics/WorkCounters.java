@@ -8,8 +8,8 @@ import java.util.function.LongSupplier;
  *
  * @param commits how long applying a log entry took, with its write to the backend
  * @param slowApplies entries that took longer than expected
- * @param failedReadIndexes linearizable reads whose confirmation did not come
- * @param lateReadIndexes those of them whose confirmation did not come in time
+ * @param failedReadIndexes linearizable reads whose read index failed
+ * @param lateReadIndexes linearizable reads whose read index timed out
  */
 public record WorkCounters(
     Timings commits, LongSupplier slowApplies, LongSupplier failedReadIndexes, LongSupplier lateReadIndexes) {}

@@ -10,7 +10,7 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.Stream;
 
 /**
- * Counts the commands and reads of this member, like etcd's metrics of its key space and leases. Any thread.
+ * Counts the commands and reads of this member, like etcd's metrics of its key space and leases. Thread-safe.
  *
  * <p>All operations of a transaction are counted, and the transaction itself if it has more than one.
  */
@@ -37,7 +37,7 @@ public final class WorkMetrics {
     return watches;
   }
 
-  /** A command of the log has been applied. */
+  /** Counts an applied command. */
   public void applied(Command command, Reply reply) {
     switch (reply) {
       case Reply.Put _, Reply.DeleteRange _, Reply.Range _, Reply.Txn _ -> read(reply);
@@ -50,24 +50,22 @@ public final class WorkMetrics {
     }
   }
 
-  /** A transaction that only read has been evaluated. */
+  /** Counts the operations of a reply. Also called directly for read-only transactions. */
   public void read(Reply reply) {
     if (operations(reply) > 1) {
       transactions.increment();
     }
   }
 
-  /** A range was asked for. */
+  /** Counts a range request. */
   public void ranged() {
     ranges.increment();
   }
 
-  /** This member, which leads, has renewed a lease. */
   public void leaseRenewed() {
     renewed.increment();
   }
 
-  /** This member, which leads, has seen the end of a lease. */
   public void leaseExpired() {
     expired.increment();
   }

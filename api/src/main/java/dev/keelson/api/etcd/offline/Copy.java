@@ -24,7 +24,7 @@ import java.util.Optional;
  * Copies a member's data for a new cluster, which starts when the copy is first used with {@code --force-new-cluster}.
  * The copy has another cluster id, so it can never join the members of the old cluster.
  *
- * @param log the {@code --wal-dir}; empty = within the data directory
+ * @param log the {@code --wal-dir}; empty to use the data directory
  */
 public record Copy(Path dataDirectory, Optional<Path> log) {
   /** A running member can rename or purge a segment of its log just when the files are opened. */
@@ -32,7 +32,7 @@ public record Copy(Path dataDirectory, Optional<Path> log) {
 
   /**
    * Copies everything that the member has applied or acknowledged before the call. The member may run. Fails if there
-   * is a copy already, and leaves no half of one.
+   * is a copy already, and never leaves a partial copy.
    */
   public void of(Path source, Optional<Path> sourceLog) throws IOException, DirectoryException {
     requireOurs(source);
@@ -53,7 +53,7 @@ public record Copy(Path dataDirectory, Optional<Path> log) {
     Identity member = StoppedMember.identity(from);
     long clusterId = new SecureRandom().nextLong();
     LogPosition applied = AppliedMark.read(from.appliedMark()).applied();
-    // The state first: the log is purged only behind it.
+    // Open the state first, because only entries that it includes are purged from the log.
     try (StoreCopy state = StoreCopy.open(from.store());
         LogCopy entries = new OfflineLog(sourceLog, member.clusterId()).openForCopy();
         DataDirectory to = DataDirectory.open(dataDirectory)) {
@@ -61,7 +61,7 @@ public record Copy(Path dataDirectory, Optional<Path> log) {
         state.writeTo(to.store());
         entries.writeTo(new OfflineLog(log.orElse(to.log()), clusterId).files(), positionOf(to), applied);
         copyDatabase(from, to);
-        to.remember(new Identity(clusterId, member.memberId(), member.members(), member.joined())); // now it is whole
+        to.remember(new Identity(clusterId, member.memberId(), member.members(), member.joined())); // the last step
       } catch (IOException failed) {
         StoreDirectory.delete(RatisReplica.directory(log.orElse(to.log()), clusterId));
         StoreDirectory.delete(to.path());
@@ -77,7 +77,7 @@ public record Copy(Path dataDirectory, Optional<Path> log) {
     }
   }
 
-  /** Its keys may still have to be imported into the store. */
+  /** Copies etcd's database, whose keys may still have to be imported. */
   private static void copyDatabase(DataDirectory from, DataDirectory to) throws IOException {
     Optional<Path> database = from.etcdDatabase();
     if (database.isPresent()) {

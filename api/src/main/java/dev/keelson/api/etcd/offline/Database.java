@@ -19,12 +19,12 @@ public record Database(Path file) {
    *
    * @param hash a CRC-32C of everything
    * @param keys the number of keys
-   * @param rows in all buckets, which etcd 3.4 and 3.5 call the total of keys
-   * @param version of the storage; empty before etcd 3.6
+   * @param rows the number of rows in all buckets, which etcd 3.4 and 3.5 call the total of keys
+   * @param version the storage version; empty before etcd 3.6
    */
   public record Status(int hash, long revision, long keys, long rows, long sizeBytes, String version) {}
 
-  /** Reads all of it. */
+  /** Reads the whole database. */
   public Status status() throws IOException {
     try (BoltReader database = BoltReader.open(file)) {
       var sum = new CRC32C();

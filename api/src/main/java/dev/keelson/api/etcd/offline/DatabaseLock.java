@@ -12,7 +12,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** The lock of a running etcd on its database: flock(2), which Java's own file locks do not use. */
+/** Takes the lock that a running etcd holds on its database: flock(2), which Java's own file locks do not use. */
 final class DatabaseLock implements AutoCloseable {
   private static final int READ_WRITE = 2; // O_RDWR
   private static final int EXCLUSIVE_NOW = 2 | 4; // LOCK_EX | LOCK_NB

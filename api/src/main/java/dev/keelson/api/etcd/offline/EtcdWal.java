@@ -14,10 +14,10 @@ import java.util.function.BiPredicate;
 import java.util.regex.Pattern;
 
 /**
- * The write-ahead log of an etcd. etcd acknowledges a write when it is in this log, and commits its database up to
- * 100 ms later. Only the database is imported, so that of a killed etcd can lack acknowledged writes.
+ * The write-ahead log of an etcd. etcd acknowledges a write when it is in this log, and commits its database up to 100
+ * ms later. Only the database is imported, so the database of a killed etcd can lack acknowledged writes.
  *
- * <p>The database's {@code consistent_index} alone does not tell: etcd 3.4 does not advance it for leases, nor for
+ * <p>The database's {@code consistent_index} alone is not conclusive: etcd 3.4 does not advance it for leases, nor for
  * requests that change nothing, not even when it stops. So it only counts if the etcd was not stopped cleanly.
  */
 public record EtcdWal(Path directory) {
@@ -26,9 +26,9 @@ public record EtcdWal(Path directory) {
   private static final int INDEX_FROM = 17;
   private static final int INDEX_TO = 33;
 
-  /** Of an {@code InternalRaftRequest}. Requests of the v2 API and changes of members have none. */
+  /** The header field of an {@code InternalRaftRequest}. v2 requests and membership changes have none. */
   private static final int HEADER = 100;
-  /** Its fields that change keys (4 to 6), leases (8, 9), users and roles. */
+  /** The request fields that change keys (4 to 6), leases (8, 9), users and roles. */
   private static final List<Integer> CHANGES =
       List.of(4, 5, 6, 8, 9, 1000, 1011, 1100, 1101, 1103, 1104, 1105, 1200, 1201, 1203, 1204);
   private static final int V2_PATH = 3;

@@ -14,7 +14,7 @@ import java.util.zip.CRC32C;
 /**
  * The hash of all versions of keys up to a revision, which must be equal on all members of a cluster.
  *
- * @param revision up to which versions count
+ * @param revision the last revision included
  * @param compactedTo -1 when nothing was ever compacted
  */
 public record KeyHash(int hash, long revision, long compactedTo) {
@@ -34,7 +34,7 @@ public record KeyHash(int hash, long revision, long compactedTo) {
     }
   }
 
-  /** The revision that a member would begin at. Reads all rows once, and no values of them. */
+  /** Returns the revision at which a member would start from this database. Reads all rows. */
   static long newest(Path file) throws IOException {
     try (BoltReader database = BoltReader.open(file)) {
       return newest(database, compactedTo(database));
@@ -57,7 +57,7 @@ public record KeyHash(int hash, long revision, long compactedTo) {
     return revision[0];
   }
 
-  /** Of what has been compacted, only versions count that keys still had at that revision. */
+  /** Up to the compacted revision, only versions that were still current are hashed. */
   private static int sum(BoltReader database, long revision, long compactedTo) throws IOException {
     Set<KeyRow> kept = kept(database, revision);
     var sum = new CRC32C();

@@ -9,7 +9,7 @@ import java.nio.ByteBuffer;
  * The key of a row in etcd's bucket of keys: {@code revision _ sub}, and a {@code t} for a deletion. The row's value is
  * one version of a key.
  *
- * @param ends whether the key was deleted with it
+ * @param ends whether the row is a tombstone
  */
 public record KeyRow(long revision, long sub, boolean ends) {
   public static final String BUCKET = "key";
@@ -17,13 +17,13 @@ public record KeyRow(long revision, long sub, boolean ends) {
   private static final int SUB_AT = Long.BYTES + 1;
   private static final int MARKED_BYTES = 2 * Long.BYTES + 2;
 
-  /** Reads the name of a row, or a revision that etcd has noted in the same form. */
+  /** Parses a row's key, or a revision that etcd stores in the same form. */
   public static KeyRow of(Bytes name) {
     ByteBuffer number = ByteBuffer.wrap(name.array());
     return new KeyRow(number.getLong(), number.getLong(SUB_AT), name.size() == MARKED_BYTES);
   }
 
-  /** The key that a row's value is about. */
+  /** Returns the client's key from a row's value. */
   static Bytes key(Bytes value) throws IOException {
     return Bytes.wrap(KeyValue.parseFrom(value.array()).getKey().toByteArray());
   }

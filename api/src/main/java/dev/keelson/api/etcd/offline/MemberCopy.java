@@ -41,7 +41,10 @@ public record MemberCopy(Path dataDirectory, Optional<Path> log) {
     return sum;
   }
 
-  /** Has all that the member applied before the call. Replaces {@code scratch}; closing the result deletes it. */
+  /**
+   * Returns a state with all that the member applied before the call. Replaces {@code scratch}; closing the result
+   * deletes it.
+   */
   public StoreState open(Path scratch) throws IOException {
     StoreDirectory.delete(scratch);
     try {

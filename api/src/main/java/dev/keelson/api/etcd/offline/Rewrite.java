@@ -25,7 +25,7 @@ import java.util.TreeMap;
  * Writes an etcd database to a new file: without free pages, and with some rows changed.
  *
  * @param emptied buckets that lose all their rows
- * @param meta rows of the bucket {@code meta} that become another, or go where the value is empty
+ * @param meta new values for rows of the bucket {@code meta}; an empty value deletes the row
  */
 record Rewrite(Set<String> emptied, Map<String, Optional<Bytes>> meta) {
   static final Rewrite NOTHING = new Rewrite(Set.of(), Map.of());
@@ -35,7 +35,7 @@ record Rewrite(Set<String> emptied, Map<String, Optional<Bytes>> meta) {
     meta = Map.copyOf(meta);
   }
 
-  /** In its own place, which has the old one or the new one at any time. Waits while an etcd has it open. */
+  /** Replaces the file atomically. Waits while an etcd has it open. */
   void inPlace(Path file, Duration lockTimeout) throws IOException {
     try (var _ = DatabaseLock.take(file, lockTimeout)) {
       Path draft = file.resolveSibling(file.getFileName() + ".tmp");
@@ -46,7 +46,7 @@ record Rewrite(Set<String> emptied, Map<String, Optional<Bytes>> meta) {
     }
   }
 
-  /** Root runs this on the files of an etcd that has an account of its own. */
+  /** Needed when root rewrites the files of an etcd that runs under its own account. */
   private static void keepOwnerAndMode(Path old, Path draft) throws IOException {
     var wanted = Files.readAttributes(old, PosixFileAttributes.class);
     var view = Files.getFileAttributeView(draft, PosixFileAttributeView.class, LinkOption.NOFOLLOW_LINKS);
@@ -79,7 +79,7 @@ record Rewrite(Set<String> emptied, Map<String, Optional<Bytes>> meta) {
     }
   }
 
-  /** A handful of rows with ASCII names. */
+  /** Returns the new {@code meta} bucket. It has only a few rows, with ASCII names. */
   private Map<String, Bytes> changed(BoltReader source) throws IOException {
     var rows = new TreeMap<String, Bytes>();
     source.read("meta", (key, value) -> rows.put(new String(key.array(), StandardCharsets.UTF_8), value));

@@ -19,7 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** A file that {@code snapshot save} has written, here or with etcd: a database followed by its SHA-256. */
+/** A file that {@code snapshot save} has written, from Keelson or etcd: a database followed by its SHA-256. */
 public record Snapshot(Path file) {
   private static final int SUM_BYTES = 32;
   private static final int SECTOR_BYTES = 512;
@@ -29,7 +29,7 @@ public record Snapshot(Path file) {
    * Creates the data directory of a member that starts with this state. The member imports it when it starts, so all
    * members of a new cluster can use the same snapshot.
    *
-   * @param member its identity and cluster
+   * @param member the new member and its cluster
    * @param checked whether the snapshot must have a valid SHA-256
    * @param bump added to the revision, so that clients that have seen later revisions see none twice
    */
@@ -46,13 +46,13 @@ public record Snapshot(Path file) {
         }
       }
     }
-    long revision = KeyHash.newest(file); // fails before anything is made when the file is broken
+    long revision = KeyHash.newest(file); // rejects a broken file before anything is created
     try (DataDirectory directory = DataDirectory.open(dataDirectory)) {
       Path database = directory.path().resolve("snap").resolve("db");
       PrivateFiles.create(directory.path().resolve("snap"));
       new Rewrite(Set.of("members", "members_removed"), bump == 0 ? Map.of() : raised(revision + bump))
           .copy(file, database);
-      FileSync.sync(directory.path().resolve("snap")); // with an identity and no database, it would begin empty
+      FileSync.sync(directory.path().resolve("snap")); // with only an identity, the member would start empty
       directory.remember(identity);
     }
   }
@@ -83,7 +83,7 @@ public record Snapshot(Path file) {
     }
   }
 
-  /** As Go prints octets. */
+  /** Formats bytes as Go does. */
   private static String numbers(byte[] octets) {
     var text = new StringBuilder("[");
     for (byte octet : octets) {

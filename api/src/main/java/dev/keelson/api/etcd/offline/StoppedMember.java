@@ -24,7 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** The data directory of a stopped member, ours or etcd's. */
+/** Offline operations on the data directory of a stopped Keelson or etcd member. */
 public record StoppedMember(Path dataDirectory) {
   static final Path DATABASE = Path.of("member", "snap", "db");
   private static final CommitListener NOBODY = new CommitListener() {
@@ -39,7 +39,7 @@ public record StoppedMember(Path dataDirectory) {
   };
 
   /**
-   * Gives the space of what was removed back to the disk.
+   * Frees the disk space of deleted data.
    *
    * @param lockTimeout how long to wait for a running etcd to exit; zero waits indefinitely
    */
@@ -106,17 +106,17 @@ public record StoppedMember(Path dataDirectory) {
         version.map(text -> Bytes.wrap(text.getBytes(StandardCharsets.UTF_8))))).inPlace(database(), lockTimeout);
   }
 
-  /** Whether it is in our format; else only etcd's files count. */
+  /** Whether the directory has a Keelson store. Otherwise, etcd's files are used. */
   public boolean isOurs() {
     return Files.exists(dataDirectory.resolve("member").resolve("store").resolve("live"));
   }
 
-  /** The state as it was last flushed. */
+  /** Opens the store as it was last flushed. */
   static Store open(DataDirectory directory) throws IOException {
     return Store.open(directory.store(), StoreSettings.DEFAULT, NOBODY);
   }
 
-  /** The state with what only the log has. Throws if that may lack something that the member has acknowledged. */
+  /** Opens the store and replays the log. Throws if acknowledged writes may still be missing. */
   static Store openWhole(DataDirectory directory, Optional<Path> log) throws IOException, DirectoryException {
     Identity member = identity(directory);
     Store store = open(directory);
@@ -136,7 +136,7 @@ public record StoppedMember(Path dataDirectory) {
   }
 
   /**
-   * Throws if the file is the {@code member/snap/db} of a member of ours. Scripts for etcd take that file for the
+   * Throws if the file is the {@code member/snap/db} of a Keelson member. Scripts for etcd take that file for the
    * member's data, but here it is only what the member was restored or migrated from.
    */
   public static void refuseImported(Path file) throws IOException {

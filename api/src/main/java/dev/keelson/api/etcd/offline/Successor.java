@@ -45,7 +45,7 @@ public record Successor(Path dataDirectory) {
   }
 
   /**
-   * Takes everything that a member has in its state and log. The member may run, and is not changed.
+   * Copies a member's state and applies all of its log. The member may run, and is not changed.
    *
    * @param log its {@code --wal-dir}
    */
@@ -77,7 +77,7 @@ public record Successor(Path dataDirectory) {
   }
 
   /**
-   * Makes the state that of a new cluster, without the old members and their alarms.
+   * Turns the state into a new cluster, without the old members and their alarms.
    *
    * @param obsolete prefixes of keys to delete
    * @param replaced the data directory of the member whose place this one takes; it need not exist
@@ -114,22 +114,22 @@ public record Successor(Path dataDirectory) {
   }
 
   /**
-   * The time in microseconds. No cluster writes that fast, so it is above all revisions of the lost one. A fixed step
-   * would not be if the same backup is restored twice, or an older one after a newer one.
+   * Returns the time in microseconds. No cluster writes that fast, so it exceeds all revisions of the lost cluster. A
+   * fixed increment would fail if the same backup is restored twice, or an older one after a newer one.
    */
   private static long firstRevision(long last, Instant now) {
     long micros = ChronoUnit.MICROS.between(Instant.EPOCH, now);
     return micros > last ? micros : last + BUMP;
   }
 
-  /** The member of a directory, and those that it has superseded. */
+  /** Returns the IDs of a directory's member and of the members that it has superseded. */
   private static Set<Long> knownTo(Path dataDirectory) throws IOException {
     var directory = DataDirectory.unlocked(dataDirectory);
     var ids = new HashSet<>(new SupersededMembers(directory.path()).read());
     try {
       directory.identity().ifPresent(identity -> ids.add(identity.memberId()));
     } catch (DirectoryException _) {
-      // Damaged data is a reason for a restore.
+      // Tolerated, since damage is often the reason for the restore.
     }
     return ids;
   }

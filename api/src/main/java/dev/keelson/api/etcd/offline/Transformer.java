@@ -18,11 +18,10 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 
 /**
- * The program of {@code etcdctl migrate --transformer}. It reads v2 nodes as JSON objects, and writes
+ * Runs the program of {@code etcdctl migrate --transformer}. The program reads v2 nodes as JSON objects, and writes
  * {@code mvccpb.KeyValue} messages, each after its length in eight little-endian bytes.
  */
 record Transformer(String program) {
-  /** The largest request that a member can be configured to take is smaller. */
   private static final int MESSAGE_BYTES_MAX = 16 << 20;
 
   /** Passes all nodes to a consumer. */

@@ -27,7 +27,7 @@ import java.util.Optional;
  */
 public record V2Migration(
     Path dataDirectory, Optional<Path> log, boolean withTtl, Optional<String> transformer, long nowNanos) {
-  /** Takes a node of the v2 tree, without its children. */
+  /** Receives a node of the v2 tree, without its children. */
   @FunctionalInterface
   interface NodeConsumer {
     void take(TreeNode node) throws IOException;

@@ -14,7 +14,7 @@ import java.util.Optional;
 
 /**
  * Reads the entries of one file of etcd's write-ahead log. A frame is a length of eight bytes, a {@code walpb.Record}
- * and padding. The file ends with zeros, or after a kill with part of a frame.
+ * and padding. The file ends with zeros, or after a kill with part of a frame. Only the thread that opened it uses it.
  */
 final class WalReader implements AutoCloseable {
   /** The highest byte of a length has the padding in its low bits. */
@@ -41,12 +41,12 @@ final class WalReader implements AutoCloseable {
     this.in = new BufferedInputStream(Files.newInputStream(file));
   }
 
-  /** Whose log it is. The file says that before its first entry. */
+  /** Returns the ID of the log's member, which is known once the first entry has been read. */
   long memberId() {
     return memberId;
   }
 
-  /** Empty at the end. */
+  /** Returns the next entry, or empty at the end. */
   Optional<Entry> next() throws IOException {
     try {
       for (var record = record(); record.isPresent(); record = record()) {
@@ -60,7 +60,7 @@ final class WalReader implements AutoCloseable {
       }
       return Optional.empty();
     } catch (InvalidProtocolBufferException torn) {
-      return Optional.empty(); // it was never forced to disk, so never acknowledged
+      return Optional.empty(); // a torn record was never synced, so never acknowledged
     }
   }
 

@@ -1,9 +1,9 @@
 /**
- * Data of stopped members, ours and etcd's, for {@code etcdutl}: reads, hashes, copies and migrates it.
+ * Reads, hashes, copies and migrates the data of stopped Keelson and etcd members, for {@code etcdutl}.
  *
- * <p>Enter at {@link dev.keelson.api.etcd.offline.Database} for a file of etcd, and at {@link
- * dev.keelson.api.etcd.offline.StoppedMember} for a data directory. Nothing is kept between calls. The caller's thread
- * owns everything.
+ * <p>Start at {@link dev.keelson.api.etcd.offline.Database} for a file of etcd, and at
+ * {@link dev.keelson.api.etcd.offline.StoppedMember} for a data directory. Nothing is kept between calls. The caller's
+ * thread owns everything.
  *
  * <p>Must not know: the network, replication, how anything is printed.
  */

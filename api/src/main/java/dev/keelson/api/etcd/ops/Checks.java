@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** The health checks. Each returns what is wrong, or nothing. */
+/** The health checks. Each completes with the reason for a failure, or empty. */
 final class Checks {
   private static final RangeQuery ONE_KEY = RangeQuery.all(KeyRange.single(Bytes.EMPTY));
 
@@ -44,13 +44,13 @@ final class Checks {
     });
   }
 
-  /** Whether a key can be read: at this member alone, or with the consent of a majority. */
+  /** Checks that a serializable or linearizable read succeeds. */
   CompletableFuture<Optional<String>> read(boolean serializable) {
     return reads.probe(serializable, this::readOne)
         .handle((_, failure) -> failure == null ? Optional.empty() : Optional.of(text(failure)));
   }
 
-  /** As a part of readyz: no alarm of that kind. */
+  /** Checks that no alarm of this kind is raised. */
   CompletableFuture<Optional<String>> alarm(Alarm.Kind kind) {
     return alarms().handle((alarms, failure) -> {
       if (failure != null) {
@@ -61,7 +61,7 @@ final class Checks {
     });
   }
 
-  /** As a part of readyz: a learner does not serve clients. */
+  /** Checks that this member is not a learner, since learners do not serve clients. */
   CompletableFuture<Optional<String>> nonLearner() {
     return reads.serializable(() -> {
       try (View view = store.view()) {
@@ -71,7 +71,7 @@ final class Checks {
     });
   }
 
-  /** The metrics, written by a reader: some of them are read from the store. */
+  /** Renders the metrics on a reader thread, because some come from the store. */
   CompletableFuture<byte[]> page(Registry registry) {
     return reads.serializable(registry::page);
   }

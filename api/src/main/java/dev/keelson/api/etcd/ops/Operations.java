@@ -33,7 +33,7 @@ public final class Operations {
   private final GrpcMetrics grpc;
   private final Registry registry;
 
-  /** {@code services} are those whose calls are counted, and timed when {@code handlingTimes}. */
+  /** {@code services} have their calls counted, and also timed if {@code handlingTimes}. */
   public Operations(
       Backend backend,
       TimedApplier applier,
@@ -66,7 +66,6 @@ public final class Operations {
     return new WorkCounters(applier.commits(), applier::slow, reads::failed, reads::late);
   }
 
-  /** Counts every call. */
   public CallMetrics calls() {
     return grpc;
   }
@@ -87,7 +86,7 @@ public final class Operations {
     return checks.page(registry);
   }
 
-  /** What the URLs of {@code --listen-metrics-urls} answer. */
+  /** Handles requests at {@code --listen-metrics-urls}. */
   public HttpHandler monitoringPages() {
     return OpsHandler.forMonitoring(checks, health, registry);
   }

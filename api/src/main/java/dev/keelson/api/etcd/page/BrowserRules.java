@@ -12,14 +12,14 @@ import java.util.regex.Pattern;
 /**
  * Which web pages may use a client URL.
  *
- * @param origins as browsers write them, or an asterisk for all
+ * @param origins the allowed origins as browsers send them, or an asterisk for all
  * @param hosts tests the name in a Host header
  * @param refusesOthers whether requests of other origins are refused; otherwise only their responses are unreadable
  */
 public record BrowserRules(Set<String> origins, Predicate<String> hosts, boolean refusesOthers) {
   static final String ALL = "*";
 
-  /** No DNS server can lead a browser here under an IP address, or under no name. */
+  /** Matches an IP address or an empty host, which DNS rebinding cannot use. */
   private static final Pattern NO_NAME = Pattern.compile("[\\d.]*|.*:.*");
 
   /** As in etcd: an empty set allows all. */

@@ -64,7 +64,7 @@ final class Cors implements HttpHandler {
     }
   }
 
-  /** A call whose answer carries the headers. */
+  /** Adds the CORS headers to a call's response. */
   private record Opened(HttpCall call, List<Header> permission) implements HttpCall {
     @Override
     public String method() {
@@ -141,7 +141,7 @@ final class Cors implements HttpHandler {
       call.onDisconnect(disconnected);
     }
 
-    /** Browsers do not ask whether a page may read messages, so the server has to. */
+    /** Browsers do not enforce CORS for WebSockets, so the server must check the origin. */
     @Override
     public boolean wantsWebSocket() {
       return call.wantsWebSocket() && (!permission.isEmpty() || call.header("Origin").isEmpty());
@@ -167,7 +167,7 @@ final class Cors implements HttpHandler {
       return call.begin(status, "", opened(contentType, headers));
     }
 
-    /** In the order of Go's server, which sorts them. */
+    /** Returns the headers in the sorted order of Go's server. */
     private List<Header> opened(String contentType, List<Header> headers) {
       var all = new ArrayList<Header>(permission.size() + 1 + headers.size());
       all.addAll(permission);

@@ -14,7 +14,7 @@ final class KnownHosts implements HttpHandler {
   private final Predicate<String> names;
   private final HttpHandler inner;
 
-  /** {@code names} gets them without ports. */
+  /** {@code names} tests host names without a port. */
   KnownHosts(Predicate<String> names, HttpHandler inner) {
     this.names = names;
     this.inner = inner;
@@ -40,7 +40,7 @@ final class KnownHosts implements HttpHandler {
     }
   }
 
-  /** Without the port, and an IPv6 address without its brackets then. */
+  /** Removes the port, if there is one, and with it the brackets of an IPv6 address. */
   static String name(String host) {
     int colon = host.lastIndexOf(':');
     boolean hasPort = colon >= 0 && colon > host.lastIndexOf(']')

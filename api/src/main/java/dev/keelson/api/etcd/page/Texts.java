@@ -26,13 +26,13 @@ public final class Texts {
   /**
    * Refuses a method.
    *
-   * @param allowed the methods that there are; empty says nothing about them
+   * @param allowed the value of the Allow header; empty omits it
    */
   public static void notAllowed(HttpCall call, String allowed) {
     notAllowed(call, allowed, Map.of());
   }
 
-  /** As the other one, with more headers. */
+  /** Refuses a method, with additional headers. */
   public static void notAllowed(HttpCall call, String allowed, Map<String, String> more) {
     var headers = new LinkedHashMap<>(NO_SNIFF);
     headers.putAll(more);
@@ -50,7 +50,7 @@ public final class Texts {
     call.respond(200, PLAIN, bytes(text), NO_SNIFF);
   }
 
-  /** A page that is there for GET alone. */
+  /** Restricts a page to GET. */
   public static Page getOnly(Page page) {
     return call -> {
       if (call.method().equals("GET")) {

@@ -1,7 +1,7 @@
 /**
- * What all plain pages of etcd have in common: error texts, redirects to clean paths, headers for browsers.
+ * Helpers shared by etcd's HTTP endpoints: error texts, redirects to clean paths, headers for browsers.
  *
- * <p>Enter at {@link dev.keelson.api.etcd.page.Texts}. No state.
+ * <p>Start at {@link dev.keelson.api.etcd.page.Texts}. It is stateless, and any thread may call it.
  *
  * <p>Must not know: the content of a page.
  */

@@ -16,7 +16,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Filters out forged SRV records: a real member has a certificate for the discovery domain.
  *
- * @param authorities a file; empty = those that Java trusts
+ * @param authorities the CA file; empty for Java's default CAs
  */
 record CertificateCheck(String domain, String authorities) {
   private static final Logger LOG = LoggerFactory.getLogger(CertificateCheck.class);

@@ -13,7 +13,7 @@ import java.util.StringJoiner;
 import java.util.regex.Pattern;
 import org.slf4j.LoggerFactory;
 
-/** {@code etcd gateway start}. */
+/** Runs the command {@code etcd gateway start}, on the main thread. */
 public final class GatewayCommand {
   private static final String HELP = """
       Usage:    etcd gateway start [flags]
@@ -44,7 +44,7 @@ public final class GatewayCommand {
     }
   }
 
-  /** Runs until the process ends; the exit code when it cannot. {@code words} follow {@code gateway}. */
+  /** Runs the gateway with the arguments after {@code gateway}. Returns the exit code if it cannot run. */
   public static int run(List<String> words) throws InterruptedException {
     if (words.isEmpty() || words.getFirst().equals("help") || words.contains("--help") || words.contains("-h")) {
       System.out.print(HELP);

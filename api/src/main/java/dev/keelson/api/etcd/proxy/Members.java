@@ -11,10 +11,7 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * The addresses to connect to, in turn. One that refused a connection is skipped for a while, unless all did. Any
- * thread.
- */
+/** Connects to the members round-robin. After a failure, an address is tried last for a while. Thread-safe. */
 final class Members {
   private static final Logger LOG = LoggerFactory.getLogger(Members.class);
   private static final Duration ANSWER_MAX = Duration.ofSeconds(5);

@@ -7,7 +7,7 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 
-/** Accepts connections and forwards each to a member. */
+/** Accepts connections on the caller's thread, and forwards each to a member with one virtual thread per direction. */
 final class TcpProxy implements AutoCloseable {
   /** Each connection needs two sockets; further clients wait in the system's queue. */
   private static final int CONNECTIONS_MAX = 10_000;
@@ -54,7 +54,7 @@ final class TcpProxy implements AutoCloseable {
     });
   }
 
-  /** As long as one side speaks; when it ends, both do. */
+  /** Copies one direction until it ends, then closes both sockets. */
   private static void pass(Socket from, Socket to) {
     try {
       from.getInputStream().transferTo(to.getOutputStream());

@@ -1,7 +1,7 @@
 /**
  * {@code etcd gateway}: forwards connections to the members, for clients that know only one address.
  *
- * <p>Enter at {@link dev.keelson.api.etcd.proxy.GatewayCommand}. A connection has two virtual threads.
+ * <p>Start at {@link dev.keelson.api.etcd.proxy.GatewayCommand}. A connection has two virtual threads.
  *
  * <p>Must not know: what is sent over a connection.
  */

@@ -7,7 +7,6 @@ import java.util.List;
 
 /** Estimates how many bytes a request will take on disk, as etcd does. */
 public final class Cost {
-  /** A lease's row. */
   public static final long LEASE_GRANT = 64;
 
   private static final long PUT_OVERHEAD = 256;
@@ -22,7 +21,7 @@ public final class Cost {
     return PUT_OVERHEAD + keyBytes + valueBytes;
   }
 
-  /** The dearer branch counts; only puts cost anything. */
+  /** Returns the cost of the more expensive branch. Only puts have a cost. */
   public static long of(TxnRequest txn) {
     return Math.max(sum(txn.getSuccessList()), sum(txn.getFailureList()));
   }

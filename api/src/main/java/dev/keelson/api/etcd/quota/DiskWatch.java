@@ -21,18 +21,18 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Reports a shortage of disk space to the replica, raises this member's NOSPACE alarm if it cannot step aside, and
- * disarms that alarm afterwards. Loop-owned, except where noted.
+ * disarms that alarm afterwards. Its loop owns the state; any thread may call {@link #listen} and {@link #raise}.
  *
- * <p>An alarm has no field for its cause. An empty file, which needs no data block, marks one that was raised for the
- * disk. All others are left to the operator.
+ * <p>An alarm has no field for its cause. An empty file, which needs no data block, marks an alarm that was raised for
+ * the disk. Other alarms are left to the operator.
  */
 public final class DiskWatch {
   private static final Logger LOG = LoggerFactory.getLogger(DiskWatch.class);
 
-  /** A shortage ends here: catching up takes space, and must not begin the next one. */
+  /** The free space at which a shortage ends. It has a margin, so catching up does not cause the next shortage. */
   private static final long RESUME_BYTES = 2 * Quota.DISK_FREE_BYTES_MIN;
 
-  /** The measurements during which a server hands on its Leases and the API's virtual address. */
+  /** The number of measurements for which a server gets to hand over its Leases and the API's virtual address. */
   static final int HAND_OVER_TURNS = (int) Duration.ofSeconds(4).dividedBy(SpaceMeter.PERIOD);
 
   private final Loop loop;
@@ -51,7 +51,7 @@ public final class DiskWatch {
   private boolean wasAside;
   private boolean isBehind;
 
-  /** What has happened to this member. */
+  /** A change of this member's state that listeners are notified of. */
   public enum Change { STEPPED_ASIDE, CAUGHT_UP, ALARM_CLEARED }
 
   /** Called on the loop; must not block. */
@@ -60,7 +60,6 @@ public final class DiskWatch {
     void changed(Change change, long freeBytes);
   }
 
-  /** @param directory the member's */
   public DiskWatch(
       Loop loop, Replica replica, Alarm alarm, BooleanSupplier isRaised, Path directory, Duration timeout) {
     this.loop = loop;
@@ -72,12 +71,11 @@ public final class DiskWatch {
     this.isMarked = Files.exists(mark);
   }
 
-  /** Any thread. */
   public void listen(Listener listener) {
     listeners.add(listener);
   }
 
-  /** Raises the alarm for a write that does not fit. Any thread. */
+  /** Raises the alarm for a write that does not fit. */
   public CompletableFuture<Reply> raise(boolean forDisk) {
     return CompletableFuture.runAsync(() -> {
       if (!isRaised.getAsBoolean()) {
@@ -115,7 +113,7 @@ public final class DiskWatch {
     replica.reportDisk(isShort, isMarked || handOverTurns > 0);
   }
 
-  /** A step that fails is repeated. */
+  /** Takes the next step toward the right alarm state. A failed step is repeated at the next measurement. */
   private void step() {
     if (isBehind) {
       pending = replica.readBarrier(timeout).thenRunAsync(this::caughtUp, loop::post);

@@ -20,7 +20,7 @@ public record Quota(long bytesMax) {
     return bytesMax == 0 ? DEFAULT_BYTES : bytesMax;
   }
 
-  /** Whether a request of that cost fits. What costs nothing always does. */
+  /** Whether a request of that cost fits. A request without cost always fits. */
   public boolean allows(long cost, Space space) {
     return cost == 0 || (isWithin(space.storedBytes() + cost) && !isDiskShort(space));
   }
@@ -34,7 +34,7 @@ public record Quota(long bytesMax) {
     return space.diskFreeBytes() > DISK_FREE_BYTES_MIN / 2;
   }
 
-  /** Whether nothing may be written whatever the quota says. */
+  /** Whether the disk is too full for writes, regardless of the quota. */
   static boolean isDiskShort(Space space) {
     return space.diskFreeBytes() <= DISK_FREE_BYTES_MIN;
   }

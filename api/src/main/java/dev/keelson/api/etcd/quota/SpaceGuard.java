@@ -12,7 +12,7 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Refuses requests that exceed the quota, and then raises the alarm for the whole cluster. */
+/** Refuses requests that exceed the quota, and then raises the alarm for the whole cluster. Thread-safe. */
 public final class SpaceGuard {
   private static final Logger LOG = LoggerFactory.getLogger(SpaceGuard.class);
 
@@ -33,16 +33,16 @@ public final class SpaceGuard {
   private final BooleanSupplier isNeeded;
   private final Function<Boolean, CompletableFuture<Reply>> raiseAlarm;
 
-  /** The cause of the last refusal. Space that returns just after it must not make it look like the quota's. */
+  /** The cause of the last refusal, kept so that space freed just afterwards does not shift the blame to the quota. */
   private volatile boolean refusedForDisk;
 
   /**
-   * Guards one member's space.
+   * Creates the guard of one member.
    *
-   * @param dataBytes what live data and history take; asked only when the files exceed the quota
-   * @param alarmRaised whether this member's NOSPACE alarm already holds; asked only when something does not fit
+   * @param dataBytes the size of live data and history; read only when the files exceed the quota
+   * @param alarmRaised whether this member's NOSPACE alarm is raised; read only when a request does not fit
    * @param isNeeded whether this member cannot step aside
-   * @param raiseAlarm is told whether the cause is the disk
+   * @param raiseAlarm raises the alarm; its argument is whether the cause is the disk
    */
   public SpaceGuard(
       Quota quota,
@@ -125,7 +125,7 @@ public final class SpaceGuard {
     return EtcdError.NO_SPACE.status().augmentDescription(HISTORY_TOO_LONG).asRuntimeException();
   }
 
-  /** The answer to a request that {@link #allows} did not let pass: NOSPACE, once the alarm is raised. */
+  /** Fails a request that {@link #allows} has rejected, with NOSPACE after raising the alarm. */
   public <A> CompletableFuture<A> refuse() {
     if (alarmRaised.getAsBoolean()) {
       return CompletableFuture.failedFuture(refusal());

@@ -10,9 +10,9 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
-/** Measures the space a few times per second, so that checking it costs writes nothing. */
+/** Measures the space on its loop five times a second, so writes can check it for free from any thread. */
 public final class SpaceMeter implements Supplier<Space> {
-  /** At 15 MB/s of writes, 3 MB pass between two looks: little against any quota and the disk's reserve. */
+  /** At 15 MB/s, 3 MB are written between measurements, which is small relative to a quota or the disk reserve. */
   static final Duration PERIOD = Duration.ofMillis(200);
 
   private final LongSupplier storedBytes;
@@ -20,7 +20,9 @@ public final class SpaceMeter implements Supplier<Space> {
   private final Loop loop;
   private final AtomicReference<Space> last;
 
-  /** @param disks of the store and of the log; the one with the least free space counts */
+  /**
+   * @param disks the disks of the store and of the log; the one with the least free space counts
+   */
   public SpaceMeter(LongSupplier storedBytes, List<FileStore> disks, Loop loop) throws IOException {
     this.storedBytes = storedBytes;
     this.disks = List.copyOf(disks);

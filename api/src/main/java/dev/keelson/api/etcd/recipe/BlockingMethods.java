@@ -17,10 +17,10 @@ import org.jspecify.annotations.Nullable;
  * the call.
  */
 final class BlockingMethods {
-  /** What a method does. */
+  /** The blocking implementation of a method. */
   @FunctionalInterface
   interface Work<Q, A> {
-    /** Gives one answer, or several if the method is a stream. */
+    /** Emits one response, or several if the method is a stream. */
     void run(Client client, Q request, Consumer<A> answers) throws InterruptedException;
   }
 
@@ -53,7 +53,6 @@ final class BlockingMethods {
       thread = Threads.start(String.valueOf(call.getMethodDescriptor().getBareMethodName()), () -> run(request));
     }
 
-    /** The client can receive more. */
     @Override
     public void onReady() {
       ready.release();
@@ -66,7 +65,7 @@ final class BlockingMethods {
       }
     }
 
-    /** etcd loses the codes of refusals here, and clients recognise their texts; temporary failures keep their code. */
+    /** Maps refusals to UNKNOWN as etcd does; clients match their text. Temporary failures keep their code. */
     private static Status clientStatus(Status refusal) {
       return switch (refusal.getCode()) {
         case UNAVAILABLE, DEADLINE_EXCEEDED, CANCELLED -> refusal;

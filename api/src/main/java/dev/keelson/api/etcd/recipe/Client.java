@@ -18,7 +18,7 @@ import io.grpc.MethodDescriptor;
 import io.grpc.StatusRuntimeException;
 import java.util.concurrent.ExecutionException;
 
-/** Calls this member's own services on behalf of a client, with the client's permissions. Its methods block. */
+/** Calls this member's own services on behalf of a client, with the client's permissions. Blocks the call's thread. */
 final class Client {
   /** The TTL that etcd uses for a lock or candidate without a lease. */
   private static final long LEASE_SECONDS = 60;
@@ -59,7 +59,7 @@ final class Client {
     return Events.open(services, headers, attributes, key, end, revision);
   }
 
-  /** Whether the key is still the one that was made at that revision; 0 = absent. */
+  /** Returns a comparison of the key's create revision; 0 means absent. */
   static Compare createdAt(ByteString key, long revision) {
     return Compare.newBuilder()
         .setKey(key)

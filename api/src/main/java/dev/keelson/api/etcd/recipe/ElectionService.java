@@ -27,7 +27,7 @@ import java.util.function.Consumer;
 public final class ElectionService {
   private ElectionService() {}
 
-  /** The whole service, made of {@code services}: KV, Watch and Lease at least. */
+  /** Creates the service on top of {@code services}, which must include KV, Watch and Lease. */
   public static ServerServiceDefinition define(InProcessCalls services) {
     return ServerServiceDefinition.builder(ElectionGrpc.SERVICE_NAME)
         .addMethod(BlockingMethods.method(ElectionGrpc.getCampaignMethod(), services, ElectionService::campaign))
@@ -119,7 +119,7 @@ public final class ElectionService {
         .build();
   }
 
-  /** These sentences have no code in etcd. */
+  /** etcd sends these errors without a status code. */
   private static StatusRuntimeException failure(String text) {
     return Status.UNKNOWN.withDescription(text).asRuntimeException();
   }

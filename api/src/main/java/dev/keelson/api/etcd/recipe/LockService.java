@@ -22,7 +22,7 @@ import java.util.function.Consumer;
 public final class LockService {
   private LockService() {}
 
-  /** The whole service, made of {@code services}: KV, Watch and Lease at least. */
+  /** Creates the service on top of {@code services}, which must include KV, Watch and Lease. */
   public static ServerServiceDefinition define(InProcessCalls services) {
     return ServerServiceDefinition.builder(LockGrpc.SERVICE_NAME)
         .addMethod(BlockingMethods.method(LockGrpc.getLockMethod(), services, LockService::lock))
@@ -54,7 +54,7 @@ public final class LockService {
     answers.accept(LockResponse.newBuilder().setHeader(header).setKey(key).build());
   }
 
-  /** A client that leaves does not stay in line. */
+  /** Waits for the lock. Deletes the key if the wait fails or the client cancels. */
   private static ResponseHeader waitUntilFirst(Client client, WaitingLine line, ByteString key, long since)
       throws InterruptedException {
     try {

@@ -30,7 +30,7 @@ record Observation(Client client, WaitingLine line, Consumer<LeaderResponse> ans
     follow(leader);
   }
 
-  /** The first candidate from that revision on. */
+  /** Waits for the first candidate at or after the revision. */
   private LeaderResponse next(long revision) throws InterruptedException {
     try (var events = client.events(line.prefix(), line.end(), revision)) {
       while (true) {
@@ -45,7 +45,7 @@ record Observation(Client client, WaitingLine line, Consumer<LeaderResponse> ans
     }
   }
 
-  /** Until the leader has gone. */
+  /** Reports the leader's proclamations until its key is deleted. */
   private void follow(LeaderResponse leader) throws InterruptedException {
     long after = leader.getHeader().getRevision() + 1;
     try (var events = client.events(leader.getKv().getKey(), ByteString.EMPTY, after)) {

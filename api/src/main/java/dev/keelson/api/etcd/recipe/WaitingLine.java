@@ -5,7 +5,7 @@ import dev.keelson.api.proto.etcd.RangeRequest;
 import dev.keelson.api.proto.mvcc.Event;
 
 /**
- * The waiting line for a lock or an election: a key below its name for each lease, ordered by creation. The first one
+ * The waiting line for a lock or an election: a key below its name for each lease, ordered by creation. The oldest key
  * holds the lock or leads.
  */
 record WaitingLine(ByteString prefix) {
@@ -16,12 +16,12 @@ record WaitingLine(ByteString prefix) {
     return new WaitingLine(name.concat(SLASH));
   }
 
-  /** The place of a lease; its number is written as Go's {@code %x} does. */
+  /** Returns the key of a lease, with the ID formatted like Go's {@code %x}. */
   ByteString place(long lease) {
     return prefix.concat(ByteString.copyFromUtf8(Long.toString(lease, 16)));
   }
 
-  /** Behind all keys of the line. */
+  /** Returns the exclusive end of the key range. */
   ByteString end() {
     return prefix.substring(0, prefix.size() - 1).concat(AFTER_SLASH);
   }
@@ -45,7 +45,7 @@ record WaitingLine(ByteString prefix) {
   private static void waitForEnd(Client client, ByteString key, long revision) throws InterruptedException {
     try (var events = client.events(key, ByteString.EMPTY, revision)) {
       while (events.next().getEventsList().stream().noneMatch(event -> event.getType() == Event.EventType.DELETE)) {
-        // It was only written again.
+        // The key was only updated.
       }
     }
   }

@@ -1,7 +1,7 @@
 /**
  * Locks and elections that run on the server: {@code v3lockpb.Lock} and {@code v3electionpb.Election}.
  *
- * <p>Enter at {@link dev.keelson.api.etcd.recipe.LockService} and {@link dev.keelson.api.etcd.recipe.ElectionService}.
+ * <p>Start at {@link dev.keelson.api.etcd.recipe.LockService} and {@link dev.keelson.api.etcd.recipe.ElectionService}.
  * Both call the other services on behalf of their caller. Each call has a blocking virtual thread; all state is in
  * keys.
  *

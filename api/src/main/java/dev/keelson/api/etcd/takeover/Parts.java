@@ -6,9 +6,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** Splits a state into parts that fit into log entries. Equal states result in equal parts. */
+/**
+ * Splits a state into parts that fit into log entries. Equal states result in equal parts. Only the importing thread
+ * uses it.
+ */
 final class Parts {
-  /** Well below the largest request, and large enough that a part's own cost does not count. */
+  /** Well below the largest request, and large enough to make the overhead per part negligible. */
   private static final int PART_BYTES = 256 << 10;
 
   private final Bytes source;
@@ -22,7 +25,7 @@ final class Parts {
     this.consumer = consumer;
   }
 
-  /** From now on nobody else can write: an empty part says that others follow. */
+  /** Emits an empty part, which announces the import and blocks all other writes. */
   void begin() {
     consumer.accept(new Restoration(source, 0, List.of(), 0));
   }
@@ -36,7 +39,7 @@ final class Parts {
     bytes += size;
   }
 
-  /** The last part says which revision the whole is. */
+  /** Emits the last part, which carries the revision of the whole state. */
   void finish(long revision) {
     give(revision);
   }

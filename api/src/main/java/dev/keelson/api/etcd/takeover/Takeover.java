@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Imports an etcd database into this cluster if nothing has been written to it yet. Blocks until that is done. */
+/** Imports an etcd database into a cluster that has no writes yet. Blocks the thread that starts the member. */
 public final class Takeover {
   private static final Logger LOG = LoggerFactory.getLogger(Takeover.class);
   private static final long NEW_STORE = 1;
@@ -98,7 +98,7 @@ public final class Takeover {
     }
   }
 
-  /** etcd's line for each member of a restored cluster. */
+  /** Logs etcd's message for each member of a restored cluster. */
   private void logMembers() {
     try (var view = store.view()) {
       for (var member : view.members().isEmpty() ? identity.members() : view.members()) {
@@ -131,8 +131,8 @@ public final class Takeover {
   }
 
   /**
-   * An etcd that never had a key may still have users, and be closed to all others. The revision cannot tell that they
-   * have been imported, so a compaction does: neither a restart nor a member that comes late revives a deleted user.
+   * Imports the leases and users of an etcd that never had a key. The revision cannot record this import, so a
+   * compaction marks it. That keeps a restart or a late member from reviving a deleted user.
    */
   private void takeWithoutKeys(Path path, List<Command> commands) {
     if (commands.isEmpty() || hasServed() || compactedTo() >= NEW_STORE) {
@@ -148,8 +148,8 @@ public final class Takeover {
   }
 
   /**
-   * A restored state counts as compacted, so a store that has no older revisions and was never compacted is not one.
-   * Missing keys could go unnoticed until it is too late, so this member refuses to serve without them.
+   * Throws if clients wrote before the import: an imported state counts as compacted, so a written but uncompacted
+   * store was not imported. Missing keys could go unnoticed, so this member refuses to serve without them.
    */
   private void requireTaken(Path path) throws IOException {
     try (var view = store.view()) {
@@ -161,7 +161,7 @@ public final class Takeover {
     }
   }
 
-  /** Then the import is over, or the cluster was there before this member. */
+  /** Whether this member has been ready before, or joined an existing cluster. Either way, no import is due. */
   private boolean hasServed() {
     try (var view = store.view()) {
       return identity.joined() || view.members().stream()
@@ -183,9 +183,9 @@ public final class Takeover {
   }
 
   /**
-   * What a database has.
+   * The fingerprint and revision of a database.
    *
-   * @param source a sum over all versions of keys
+   * @param source a hash of all key versions
    */
   private record State(Bytes source, long revision) {
     static State of(BoltReader database) throws IOException {
@@ -261,7 +261,7 @@ public final class Takeover {
     return ByteBuffer.wrap(bytes.array()).getLong();
   }
 
-  /** Of a {@code leasepb.Lease}. */
+  /** Reads the TTL of a {@code leasepb.Lease}. */
   private static long ttlSeconds(Bytes message) throws IOException {
     var fields = UnknownFieldSet.parseFrom(message.array());
     return fields.getField(LEASE_TTL_FIELD).getVarintList().stream().findFirst().orElse(0L);

@@ -2,8 +2,8 @@
  * Imports the data of an etcd: keys, leases, users and roles from its database are written to the log of a new cluster,
  * before clients can connect.
  *
- * <p>Enter at {@link dev.keelson.api.etcd.takeover.Takeover}. etcd's files are only read. Several members may import
- * the same database at the same time. {@link dev.keelson.api.etcd.offline.EtcdWal} tells whether the database has all
+ * <p>Start at {@link dev.keelson.api.etcd.takeover.Takeover}. etcd's files are only read. Several members may import
+ * the same database at the same time. {@link dev.keelson.api.etcd.offline.EtcdWal} checks whether the database has all
  * that etcd acknowledged. The starting thread owns everything.
  *
  * <p>Must not know: HTTP, gRPC, how the store lays out its rows.

@@ -14,7 +14,7 @@ import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
 
-/** TLS for connections to the client URLs of a cluster. */
+/** TLS for connections to the client URLs of a cluster. Immutable. */
 public final class ClientTls {
   private final KeyManager[] keys;
   private final TrustManager trust;

@@ -17,7 +17,7 @@ import javax.net.ssl.TrustManager;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A TLS context that is created again when one of its files has been replaced. Any thread. */
+/** A TLS context that is created again when one of its files has been replaced. Thread-safe. */
 final class ContextFromFiles {
   private static final Logger LOG = LoggerFactory.getLogger(ContextFromFiles.class);
 
@@ -27,7 +27,9 @@ final class ContextFromFiles {
   private final List<Path> files;
   private final AtomicReference<Made> made;
 
-  /** @param stamps when each file was written, and its size */
+  /**
+   * @param stamps the modification time and size of each file
+   */
   private record Made(List<String> stamps, SSLContext context) {}
 
   /**

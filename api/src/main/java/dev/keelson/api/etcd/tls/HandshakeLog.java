@@ -16,10 +16,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.spi.LoggingEventBuilder;
 
-/** Logs failed TLS handshakes with etcd's messages and fields, which operators search for. Any thread. */
+/** Logs failed TLS handshakes with etcd's messages and fields, which operators search for. Thread-safe. */
 final class HandshakeLog {
   private static final Logger LOG = LoggerFactory.getLogger(HandshakeLog.class);
-  /** Anybody can cause a failure, and members retry at once: in each period, only so many lines, all different. */
+  /** The number of distinct lines per period. Anybody can cause a failure, and members retry at once. */
   private static final int LINES_MAX = 10;
   private static final Duration PERIOD = Duration.ofSeconds(1);
 

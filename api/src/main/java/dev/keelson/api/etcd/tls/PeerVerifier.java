@@ -13,9 +13,9 @@ import javax.naming.ldap.LdapName;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedTrustManager;
 
-/** Verifies the certificate of a client or another member: its authority, revocation and names. */
+/** Verifies the certificate of a client or another member: its CA, revocation and names. */
 final class PeerVerifier extends X509ExtendedTrustManager {
-  /** The text of etcd for a name that is not allowed. */
+  /** etcd's message for a name that is not allowed. */
   private static final String WRONG_NAME = "client certificate authentication failed";
 
   private final X509ExtendedTrustManager signatures;
@@ -41,7 +41,7 @@ final class PeerVerifier extends X509ExtendedTrustManager {
     }
   }
 
-  /** Empty when there is none. */
+  /** Returns the common name, or an empty string. */
   static String commonName(X509Certificate certificate) throws CertificateException {
     try {
       return new LdapName(certificate.getSubjectX500Principal().getName()).getRdns().stream()

@@ -35,13 +35,13 @@ import org.bouncycastle.openssl.PEMKeyPair;
 import org.bouncycastle.openssl.PEMParser;
 import org.bouncycastle.openssl.jcajce.JcaPEMKeyConverter;
 
-/** Reads keys and certificates. Error messages name the file, and are etcd's where it has one. */
+/** Reads keys and certificates. Error messages name the file, and match etcd's where possible. */
 public final class PemFiles {
   private static final byte DER_SEQUENCE = 0x30;
 
   private PemFiles() {}
 
-  /** Trusts the authorities of a file; without one, those that Java knows. */
+  /** Trusts the CAs in the file, or Java's default CAs if the name is empty. */
   public static X509ExtendedTrustManager trusting(String file) throws GeneralSecurityException, IOException {
     return file.isEmpty() ? KeyStores.trustingDefaults() : KeyStores.trusting(certificates(file));
   }
@@ -58,7 +58,7 @@ public final class PemFiles {
     }
   }
 
-  /** PKCS #8, PKCS #1 or SEC 1. */
+  /** Reads a private key in PKCS #8, PKCS #1 or SEC 1 format. */
   public static PrivateKey key(String file) throws IOException {
     var pem = PemText.read(Path.of(file));
     try (var parser = new PEMParser(new StringReader(pem.blocks()))) {
@@ -79,7 +79,7 @@ public final class PemFiles {
     throw pem.missing("tls: failed to find any PEM data in key input");
   }
 
-  /** Fails, in Go's words, when the key is not the one that the certificate is for. */
+  /** Throws with Go's message if the key does not match the certificate. */
   static void requirePair(X509Certificate certificate, PrivateKey key) throws GeneralSecurityException, IOException {
     PublicKey certified = certificate.getPublicKey();
     PublicKey own = publicHalf(key);
@@ -103,7 +103,7 @@ public final class PemFiles {
     return new JcaPEMKeyConverter().getPublicKey(SubjectPublicKeyInfoFactory.createSubjectPublicKeyInfo(open));
   }
 
-  /** Of a public key or a certificate. */
+  /** Reads the public key from a public key file or a certificate. */
   public static PublicKey publicKey(String file) throws IOException {
     var pem = PemText.read(Path.of(file));
     try (var parser = new PEMParser(new StringReader(pem.blocks()))) {
@@ -118,7 +118,7 @@ public final class PemFiles {
     throw pem.missing("no public key in PEM");
   }
 
-  /** In PEM or DER. */
+  /** Reads a CRL in PEM or DER format. */
   static X509CRL revocations(String file) throws IOException {
     var bytes = TextFile.bytes(Path.of(file));
     var in = pemOrDer(PemText.decode(file, bytes), bytes, "no certificate revocation list found");

@@ -18,7 +18,7 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 import org.jspecify.annotations.Nullable;
 
-/** TLS of the client ports, or of the peer ports, as etcd's flags describe it. Any thread. */
+/** TLS of the client ports, or of the peer ports, as etcd's flags describe it. Thread-safe. */
 public final class PortTls implements TlsEngines, PeerTls {
   private final TlsSettings settings;
   private final ContextFromFiles serving;
@@ -32,10 +32,10 @@ public final class PortTls implements TlsEngines, PeerTls {
   }
 
   /**
-   * Reads the files, or makes a certificate.
+   * Reads the files, or generates a certificate.
    *
    * @param directory where generated certificates are stored
-   * @param hosts that such a certificate names
+   * @param hosts the names in a generated certificate
    * @throws IOException when a file cannot be used, with its name
    */
   public static PortTls open(TlsSettings settings, Path directory, Collection<String> hosts, Instant now)
@@ -99,7 +99,7 @@ public final class PortTls implements TlsEngines, PeerTls {
   private void speak(SSLEngine engine) {
     engine.setEnabledProtocols(settings.dialect().protocols().toArray(String[]::new));
     if (!settings.dialect().ciphers().isEmpty()) {
-      // Those of TLS 1.3 cannot be chosen in etcd either.
+      // As in etcd, the TLS 1.3 suites cannot be restricted.
       engine.setEnabledCipherSuites(Stream.concat(
               Arrays.stream(engine.getEnabledCipherSuites()).filter(cipher -> !cipher.contains("_WITH_")),
               settings.dialect().ciphers().stream())

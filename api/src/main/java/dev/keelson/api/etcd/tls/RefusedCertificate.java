@@ -8,7 +8,7 @@ import javax.net.ssl.ExtendedSSLSession;
 import javax.net.ssl.SNIHostName;
 import javax.net.ssl.SSLEngine;
 
-/** Takes what the log says of a refused client out of its handshake, whose session is gone when it has failed. */
+/** A refused client certificate, with details for the log that are gone from the session once the handshake fails. */
 final class RefusedCertificate extends CertificateException {
   private static final long serialVersionUID = 1L;
 

@@ -41,7 +41,7 @@ final class SelfSigned {
 
   private SelfSigned() {}
 
-  /** Those of an earlier start, or new ones. */
+  /** Returns the certificate and key of an earlier start, or generates them. */
   static TlsSettings.Pair in(Path directory, Collection<String> hosts, int years, Instant now) throws IOException {
     Path certificate = directory.resolve("cert.pem");
     Path key = directory.resolve("key.pem");
@@ -67,7 +67,7 @@ final class SelfSigned {
     }
   }
 
-  /** Java omits that, and GnuTLS cannot use such a key. */
+  /** Adds the public key to the private key's encoding. Java omits it, and GnuTLS needs it. */
   private static PrivateKeyInfo withPublicHalf(KeyPair keys) throws IOException {
     var half = SubjectPublicKeyInfo.getInstance(keys.getPublic().getEncoded());
     var number = ECPrivateKey.getInstance(PrivateKeyInfo.getInstance(keys.getPrivate().getEncoded()).parsePrivateKey());

@@ -20,7 +20,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 /**
- * Reads, changes and watches the v2 API's tree on this member. All methods return immediately. Refusals are replies;
+ * Reads, changes and watches the v2 API's tree on this member. Thread-safe and non-blocking. Refusals are replies;
  * futures fail with a {@link dev.keelson.raft.ReplicationException}, or as those of {@link Reads} do.
  */
 public final class TreeService {
@@ -31,7 +31,6 @@ public final class TreeService {
   private final Duration timeout;
   private final WallTime clock;
 
-  /** For one member. */
   public TreeService(Tree tree, TreeHub hub, Replica replica, Reads reads, Duration timeout, WallTime clock) {
     this.tree = tree;
     this.hub = hub;
@@ -46,7 +45,7 @@ public final class TreeService {
     return clock.unixNanos();
   }
 
-  /** For what a command writes without a TTL. */
+  /** Returns the options for a write without a TTL. */
   public TtlOptions permanent() {
     return TtlOptions.permanent(nowNanos());
   }
@@ -64,7 +63,7 @@ public final class TreeService {
   /**
    * Reads a node, a directory with its children or, recursively, with all that is below it, in the order of bytes.
    *
-   * @param quorum whether the answer has everything that any member had acknowledged before
+   * @param quorum whether the read is linearizable
    */
   public CompletableFuture<TreeReply> get(TreePath path, boolean recursive, boolean quorum) {
     return reads.read(!quorum, () -> tree.get(path, recursive, nowNanos(), Limits.LISTING_HELD_BYTES_MAX));
@@ -75,7 +74,7 @@ public final class TreeService {
     return reads.confirmed();
   }
 
-  /** Runs {@code read} where reads of the store run: for the pieces of a large listing. */
+  /** Runs {@code read} on a reader thread, for the chunks of a large listing. */
   public <A> CompletableFuture<A> read(Supplier<A> read) {
     return reads.serializable(read);
   }
@@ -85,7 +84,7 @@ public final class TreeService {
     hub.watch(sink, request);
   }
 
-  /** etcd's v2 index, now. */
+  /** Returns the current v2 index. */
   public long index() {
     return tree.index();
   }
@@ -95,7 +94,7 @@ public final class TreeService {
     tree.gotten(success);
   }
 
-  /** What {@code /v2/stats/store} shows. */
+  /** Returns the statistics for {@code /v2/stats/store}. */
   public TreeStats stats() {
     return tree.stats(hub.watchers());
   }

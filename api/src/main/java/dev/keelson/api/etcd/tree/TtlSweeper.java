@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Proposes to remove expired v2 nodes while this member leads, by its own clock. All methods return immediately; any
- * thread may call them. State is owned by the loop, except for what decides whether the loop needs to be notified.
+ * thread may call them. The loop owns the state, except for the two atomic fields, which decide whether to wake it.
  *
  * <p>It sleeps until the first node expires, so it costs nothing while there is none, or on other members. It removes a
  * limited number of nodes at a time. If more have expired, it continues immediately, but other commands can be executed
@@ -55,7 +55,7 @@ public final class TtlSweeper implements LeadershipListener {
 
   @Override
   public void elected(long term) {
-    leads.set(true); // before the tree is read: of what is applied meanwhile one of the two knows
+    leads.set(true); // before reading the tree, so that either the read or ends() sees a concurrent change
     loop.post(() -> expect(tree.firstExpiration().orElse(NEVER)));
   }
 
@@ -68,7 +68,7 @@ public final class TtlSweeper implements LeadershipListener {
     });
   }
 
-  /** A node was given an end. The applying thread. */
+  /** Notes that a node got an expiration time. Called on the applying thread. */
   public void ends(OptionalLong expirationNanos) {
     if (expirationNanos.isPresent() && leads.get() && expirationNanos.getAsLong() < nextNanos.get()) {
       loop.post(() -> expect(expirationNanos.getAsLong()));

@@ -36,12 +36,10 @@ public final class V2Api implements HttpHandler {
   private final Map<String, Page> pages;
 
   /**
-   * For one member.
+   * Creates the v2 API of this member.
    *
-   * @param changes of members
-   * @param tree behind {@code /v2/keys}
-   * @param pages those that have exactly one path, by path
-   * @param users of the v2 API
+   * @param pages further pages, by exact path
+   * @param users the users of the v2 API
    * @param v3 the users of the v3 API
    */
   public V2Api(Backend backend, MemberChanges changes, TreeService tree, Map<String, Page> pages, AuthTree users,
@@ -58,7 +56,7 @@ public final class V2Api implements HttpHandler {
     this.pages = Map.copyOf(all);
   }
 
-  /** Logs what the operator should know. To be called when this member has applied its log. */
+  /** Warns if only the v3 API requires authentication. Call it after this member has applied its log. */
   public void warnOfOpenKeys() {
     guard.warnIfOnlyV3IsProtected();
   }

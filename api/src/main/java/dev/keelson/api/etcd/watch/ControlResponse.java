@@ -6,7 +6,7 @@ import io.netty.buffer.ByteBuf;
 
 /** A watch response without events. */
 final class ControlResponse implements WireMessage.Whole {
-  /** The fields beside header and id; zero values are left out. */
+  /** The fields other than header and ID; zero values are left out. */
   record Flags(boolean created, boolean canceled, long compactRevision, String cancelReason) {}
 
   private final ResponseHead head;

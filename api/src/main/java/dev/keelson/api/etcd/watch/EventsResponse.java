@@ -6,7 +6,7 @@ import io.netty.buffer.ByteBuf;
 
 /** A watch response with events: its own header, then a part of a batch that many watchers share. */
 final class EventsResponse implements WireMessage.Whole {
-  /** The mark that more fragments follow: tag and value. */
+  /** The size of the {@code fragment} field: tag and value. */
   static final int FRAGMENT_BYTES = 2;
 
   private static final int TAG_FRAGMENT = 7 << 3;
@@ -17,7 +17,7 @@ final class EventsResponse implements WireMessage.Whole {
   private final int start;
   private final int end;
 
-  /** With the events whose elements go from {@code start} to {@code end} in the batch's wire form. */
+  /** {@code start} and {@code end} are the offsets of the events in the encoded batch. */
   EventsResponse(ResponseHead head, boolean fragment, EventBatch batch, int start, int end) {
     this.head = head;
     this.fragment = fragment;

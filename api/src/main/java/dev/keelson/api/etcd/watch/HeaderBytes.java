@@ -16,7 +16,7 @@ final class HeaderBytes {
     this.headers = headers;
   }
 
-  /** The body of the header message. For reading only. */
+  /** Returns the encoded header, which the caller must not modify. */
   byte[] at(long wantedRevision) {
     long currentTerm = headers.term().getAsLong();
     if (wantedRevision != revision || currentTerm != term) {

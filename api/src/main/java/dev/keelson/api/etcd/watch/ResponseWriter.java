@@ -21,7 +21,7 @@ final class ResponseWriter {
     return control(watchId, revision, new ControlResponse.Flags(true, false, 0, ""));
   }
 
-  /** The watcher could not be made; the stream lives on. */
+  /** Refuses a create request. The stream stays open. */
   WireMessage refused(String reason, long revision) {
     return control(INVALID_ID, revision, new ControlResponse.Flags(true, true, 0, reason));
   }
@@ -30,7 +30,7 @@ final class ResponseWriter {
     return control(watchId, revision, new ControlResponse.Flags(false, true, 0, ""));
   }
 
-  /** Its header has no revision, as etcd's. */
+  /** As in etcd, the header of this response has no revision. */
   WireMessage compacted(long watchId, long compactedTo) {
     return control(watchId, 0, new ControlResponse.Flags(false, true, compactedTo, ""));
   }
@@ -43,9 +43,7 @@ final class ResponseWriter {
     return new EventsResponse(head(watchId, revision), false, batch, 0, batch.wire().length);
   }
 
-  /**
-   * As many responses as it takes to keep each below the limit, with one event at least; all but the last are marked.
-   */
+  /** Splits a batch into responses below the size limit, each with at least one event. */
   List<WireMessage> fragments(long watchId, long revision, EventBatch batch) {
     ResponseHead head = head(watchId, revision);
     var fragments = new ArrayList<WireMessage>();

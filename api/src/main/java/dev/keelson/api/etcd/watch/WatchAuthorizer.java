@@ -12,6 +12,6 @@ public interface WatchAuthorizer {
   /** Allows everything. */
   WatchAuthorizer ALL = (_, _) -> _ -> Optional.empty();
 
-  /** For one stream: says why keys may not be watched, or nothing. */
+  /** Returns the check for one stream, which gives the reason why a range may not be watched, or empty. */
   Function<KeyRange, Optional<String>> of(Metadata headers, Attributes connection);
 }

@@ -8,7 +8,7 @@ final class WatchIds {
   private final Map<Long, Boolean> fragmentById = new HashMap<>();
   private long next;
 
-  /** The next id of the server's choice that the client has not taken. */
+  /** Returns the next automatic ID that is not in use. */
   long free() {
     while (fragmentById.containsKey(next)) {
       next++;

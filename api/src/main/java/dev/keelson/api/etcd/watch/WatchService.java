@@ -44,10 +44,9 @@ public final class WatchService {
   }
 
   /**
-   * The whole service.
+   * Creates the service.
    *
-   * @param messageBytesMax from here on a response is cut into fragments, if its watcher agreed; the size of the
-   *     largest gRPC message that the server takes in
+   * @param messageBytesMax the size above which a response is fragmented, if its watcher allows that
    */
   public static ServerServiceDefinition define(
       WatchHub hub, Headers headers, LeaderLoss leaderLoss, int messageBytesMax, WatchAuthorizer admission,

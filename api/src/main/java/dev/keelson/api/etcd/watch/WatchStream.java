@@ -53,7 +53,7 @@ final class WatchStream implements WatchSink {
       case CREATE_REQUEST -> create(request.getCreateRequest(), revision);
       case CANCEL_REQUEST -> hub.cancel(this, request.getCancelRequest().getWatchId());
       case PROGRESS_REQUEST -> hub.requestProgress(this);
-      case REQUESTUNION_NOT_SET -> {} // as etcd: the stream lives on
+      case REQUESTUNION_NOT_SET -> {} // ignored, as in etcd
     }
     hub.inOrder(_ -> {
       readsOn = true;
@@ -61,7 +61,7 @@ final class WatchStream implements WatchSink {
     });
   }
 
-  /** Asks for the next request when it is time. */
+  /** Reads the next request if the previous one is answered and the client is ready. */
   void readOn() {
     if (readsOn && isReady()) {
       readsOn = false;
@@ -69,7 +69,7 @@ final class WatchStream implements WatchSink {
     }
   }
 
-  /** Any thread: whether a response has waited until now. */
+  /** Clears the waiting flag and returns whether it was set. Any thread may call this. */
   boolean waitedUntilReady() {
     return waitsUntilReady.getAndSet(false);
   }

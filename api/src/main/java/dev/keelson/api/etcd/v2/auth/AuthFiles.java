@@ -26,21 +26,21 @@ final class AuthFiles {
     return service.confirmed();
   }
 
-  /** False when there is such a file. */
+  /** Returns false if the file already exists. */
   CompletableFuture<Boolean> create(TreePath path, byte[] json) {
     return made().thenCompose(_ -> service.submit(
         new TreeCommand.Create(path, false, Bytes.wrap(json), service.permanent())))
         .thenApply(reply -> happened(reply, TreeRefusal.Code.NODE_EXIST));
   }
 
-  /** False when the file is not as it was at that index; etcd would write nevertheless, and undo what others did. */
+  /** Returns false if the file has changed since the index. etcd would overwrite the concurrent change. */
   CompletableFuture<Boolean> replace(TreePath path, long index, byte[] json) {
     return service.submit(new TreeCommand.CompareAndSwap(
         path, new Comparison(Bytes.EMPTY, index), Bytes.wrap(json), service.permanent()))
         .thenApply(reply -> happened(reply, TreeRefusal.Code.TEST_FAILED, TreeRefusal.Code.KEY_NOT_FOUND));
   }
 
-  /** False when there is no such file. */
+  /** Returns false if the file does not exist. */
   CompletableFuture<Boolean> delete(TreePath path) {
     return made().thenCompose(_ -> service.submit(new TreeCommand.Delete(path, false, false, service.nowNanos())))
         .thenApply(reply -> happened(reply, TreeRefusal.Code.KEY_NOT_FOUND));
@@ -52,7 +52,7 @@ final class AuthFiles {
         .thenAccept(AuthFiles::happened);
   }
 
-  /** Makes the directories and the switch, in etcd's order, if they are not there: the index moves for each. */
+  /** Creates missing directories and the "enabled" file in etcd's order, because each advances the index. */
   private CompletableFuture<Void> made() {
     return tree.hasSwitch() ? DONE : directory(AuthTree.HOME)
         .thenCompose(_ -> directory(AuthTree.USERS))

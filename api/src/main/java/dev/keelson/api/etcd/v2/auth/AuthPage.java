@@ -26,11 +26,7 @@ public final class AuthPage implements HttpHandler {
   private final Map<String, Entries> collections;
   private final Map<String, String> headers;
 
-  /**
-   * For one member.
-   *
-   * @param clusterId in hexadecimal
-   */
+  /** Creates the page. {@code clusterId} is hexadecimal. */
   public AuthPage(AuthTree tree, TreeService service, Passwords passwords, V2Guard guard, String clusterId) {
     var files = new AuthFiles(tree, service);
     var roles = new RoleEntries(tree, files);
@@ -40,7 +36,7 @@ public final class AuthPage implements HttpHandler {
     this.headers = Map.of(Answers.CLUSTER_ID, clusterId);
   }
 
-  /** Whether a path, in octets, is below ours. */
+  /** Whether the path is below {@code /v2/auth/}. */
   public static boolean serves(String path) {
     return path.startsWith(PATH);
   }

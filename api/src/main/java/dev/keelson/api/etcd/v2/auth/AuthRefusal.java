@@ -13,7 +13,7 @@ final class AuthRefusal extends RuntimeException {
     this.status = status;
   }
 
-  /** Of HTTP. */
+  /** Returns the HTTP status. */
   int status() {
     return status;
   }

@@ -34,10 +34,10 @@ public final class AuthTree implements CommitListener {
   private final AtomicReference<Known> known;
   private final AtomicLong version = new AtomicLong();
 
-  /** What a file says, and the index of its last change. */
+  /** A file's content and the index of its last change. */
   record Kept<T>(T value, long index) {}
 
-  /** The files, by the bytes of their names. {@code enabled}: empty until there has been any. */
+  /** The user and role files by name. {@code enabled} is empty until its file exists. */
   private record Known(Optional<Boolean> enabled, ConcurrentNavigableMap<Bytes, Kept<User>> users,
       ConcurrentNavigableMap<Bytes, Kept<Role>> roles) {
     static Known nothing() {
@@ -72,7 +72,7 @@ public final class AuthTree implements CommitListener {
     return new TreePath(Namespace.AUTH, Bytes.utf8(text));
   }
 
-  /** Reads what there is, so nothing may be applied before it listens. */
+  /** Reads the current state. No entry may be applied until this is registered as a commit listener. */
   public AuthTree(Tree tree) {
     this.tree = tree;
     this.known = new AtomicReference<>(read(tree));
@@ -82,7 +82,7 @@ public final class AuthTree implements CommitListener {
     return tree.all(Namespace.AUTH).stream().reduce(Known.nothing(), Known::after, (_, last) -> last);
   }
 
-  /** Whether there is a file that says if users are enabled. */
+  /** Whether the "enabled" file exists. */
   boolean hasSwitch() {
     return known.get().enabled().isPresent();
   }
@@ -105,12 +105,12 @@ public final class AuthTree implements CommitListener {
         : Optional.ofNullable(known.get().roles().get(Bytes.utf8(name)));
   }
 
-  /** In order. As in every listing of the tree, names that begin with an underscore are left out. */
+  /** Returns the users in order. As in every v2 listing, names that begin with an underscore are hidden. */
   List<User> users() {
     return shown(known.get().users().values()).filter(user -> !isHidden(user.name())).toList();
   }
 
-  /** In order, with root among them. */
+  /** Returns the roles in order, including root. */
   List<Role> roles() {
     var all = new ConcurrentSkipListMap<>(known.get().roles());
     all.put(Bytes.utf8(Role.ROOT.name()), new Kept<>(Role.ROOT, 0));

@@ -3,7 +3,7 @@ package dev.keelson.api.etcd.v2.auth;
 import dev.keelson.store.model.Bytes;
 import java.util.concurrent.CompletableFuture;
 
-/** The requests for users, and likewise for roles. All of them may fail with {@link AuthRefusal}. */
+/** The operations on users or on roles. All of them may fail with {@link AuthRefusal}. */
 interface Entries {
   /** A successful response. */
   record Result(int status, Bytes body) {}
@@ -12,7 +12,7 @@ interface Entries {
 
   byte[] show(String name);
 
-  /** Makes one, or changes it. */
+  /** Creates or changes an entry. */
   CompletableFuture<Result> put(String name, byte[] json);
 
   CompletableFuture<Void> delete(String name);

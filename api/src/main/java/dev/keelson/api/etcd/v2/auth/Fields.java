@@ -11,7 +11,7 @@ import java.util.function.Predicate;
 record Fields(JsonNode object) {
   private static final ObjectMapper MAPPER = new ObjectMapper();
 
-  /** What a client sends; what follows the first value is not looked at. */
+  /** Parses a request body, ignoring anything after the first JSON value. */
   static Fields read(byte[] json) {
     try {
       var node = MAPPER.readTree(json);
@@ -46,7 +46,7 @@ record Fields(JsonNode object) {
     return of(find(name));
   }
 
-  /** Empty when it is absent. */
+  /** Returns a string field, or an empty string if it is absent. */
   String text(String name) {
     return checked(find(name), JsonNode::isTextual).asText();
   }

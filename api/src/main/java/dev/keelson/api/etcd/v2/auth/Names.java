@@ -9,7 +9,7 @@ import java.util.function.Consumer;
 /**
  * A list of role names or key patterns.
  *
- * @param given whether there is a list at all: Go writes null for one that was never made, and clients see that
+ * @param given whether there is a list at all: Go writes a nil slice as null, which clients can see
  */
 record Names(List<String> list, boolean given) {
   static final Names NONE = new Names(List.of(), false);

@@ -4,20 +4,20 @@ import dev.keelson.api.etcd.v2.text.Json;
 import java.util.List;
 
 /**
- * Which keys may be read and written, by patterns: one that ends with {@code *} matches all keys with that prefix.
- * Stored in the tree in etcd's format.
+ * A v2 role, stored in the tree in etcd's format: the patterns of the keys that may be read and written. A pattern that
+ * ends with {@code *} matches all keys with that prefix.
  */
 record Role(String name, Names read, Names write) {
   private static final Names EVERYTHING = Names.of(List.of("/*"));
   private static final String ANY = "*";
 
-  /** It may do everything, and is not in the tree. */
+  /** The root role, which allows everything and is not stored in the tree. */
   static final Role ROOT = new Role("root", EVERYTHING, EVERYTHING);
 
   /** The permissions of unauthenticated users; initially everything is allowed. */
   static final Role GUEST = new Role("guest", EVERYTHING, EVERYTHING);
 
-  /** What a client wants to make of a role. */
+  /** A request to create or change a role. */
   record Desired(Role role, Role grant, Role revoke) {
     static Desired read(byte[] json) {
       var fields = Fields.read(json);

@@ -4,10 +4,10 @@ import dev.keelson.api.etcd.v2.text.Json;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * {@code /v2/auth/enable}: whether anybody is asked who he is.
+ * Serves {@code /v2/auth/enable}, which turns v2 authentication on and off.
  *
- * <p>Without the user root, nobody could ever turn it off again. He may go while it is turned on, so both who turn it
- * on and who remove him look again afterwards, and take back what they did.
+ * <p>Without the user root, nobody could turn it off again. Enabling it can race with deleting root, so both operations
+ * check again afterwards and undo their change.
  */
 final class Switch {
   private final AuthTree tree;

@@ -6,18 +6,18 @@ import java.util.List;
 /**
  * A user, stored in the tree in etcd's format.
  *
- * @param passwordHash of bcrypt
- * @param roles need not exist
+ * @param passwordHash a bcrypt hash
+ * @param roles role names; the roles need not exist
  */
 record User(String name, String passwordHash, Names roles) {
   /** This user always has the role of the same name, whatever the tree contains. */
   static final String ROOT = "root";
 
   /**
-   * What a client wants to make of a user.
+   * A request to create or change a user.
    *
-   * @param password empty: as it was
-   * @param roles of a new user
+   * @param password empty to keep the password
+   * @param roles the roles of a new user
    */
   record Desired(String name, String password, Names roles, Names grant, Names revoke) {
     static Desired read(byte[] json) {
@@ -52,7 +52,7 @@ record User(String name, String passwordHash, Names roles) {
     return roles.list().contains(Role.ROOT.name());
   }
 
-  /** With a hash of the new password, if there is one. */
+  /** Returns the user with the requested role changes and the given password hash. */
   User after(Desired desired, String hash) {
     var granted = roles.with(desired.grant(), role -> {
       throw new AuthRefusal(409, "auth: Granting duplicate role " + role + " for user " + name);

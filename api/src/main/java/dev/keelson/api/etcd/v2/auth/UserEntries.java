@@ -131,7 +131,7 @@ final class UserEntries implements Entries {
     });
   }
 
-  /** Somebody has enabled users in the same moment: {@link Switch} says why that must not be. */
+  /** Restores root because authentication was enabled concurrently; see {@link Switch}. */
   private CompletableFuture<Boolean> bringBack(Optional<User> root) {
     return root.map(user -> files.create(path(user.name()), user.encode()))
         .orElseGet(() -> CompletableFuture.completedFuture(false))

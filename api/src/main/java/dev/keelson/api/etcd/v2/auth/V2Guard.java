@@ -16,7 +16,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Authorizes requests below {@code /v2}.
+ * Authorizes requests below {@code /v2}. Thread-safe.
  *
  * <p>As in etcd, only the users of the v2 API protect the v2 keys. Unlike in etcd, while v3 authentication is enabled,
  * changing members needs the v3 root, because a new member receives all data. So does enabling v2 authentication.
@@ -31,14 +31,16 @@ public final class V2Guard {
   private final Passwords passwords;
   private final RootRights v3;
 
-  /** @param v3 the rights of users of the v3 API */
+  /**
+   * @param v3 recognizes the root user of the v3 API
+   */
   public V2Guard(AuthTree tree, Passwords passwords, RootRights v3) {
     this.tree = tree;
     this.passwords = passwords;
     this.v3 = v3;
   }
 
-  /** Continues when it is known whether a request is allowed. Also responds if that check fails. */
+  /** Passes the result of a permission check to {@code then}. Responds with 500 if either fails. */
   public static void decide(HttpCall call, CompletableFuture<Boolean> admitted, Consumer<Boolean> then) {
     var _ = admitted.thenAccept(then).exceptionally(_ -> {
       Texts.error(call, 500, "Internal Server Error");
@@ -50,7 +52,7 @@ public final class V2Guard {
     return new AuthRefusal(401, "Insufficient credentials");
   }
 
-  /** Whether a file says if users are enabled. */
+  /** Whether the file that enables or disables v2 authentication exists. */
   public boolean hasSwitch() {
     return tree.hasSwitch();
   }
@@ -76,10 +78,10 @@ public final class V2Guard {
   }
 
   /**
-   * Whether a request to {@code /v2/keys} may go on.
+   * Whether a request to {@code /v2/keys} is allowed.
    *
-   * @param key what follows that in the path, with a slash at the end if there is one
-   * @param all whether the request says that it means everything below as well
+   * @param key the rest of the path, including any trailing slash
+   * @param all whether the request is recursive
    */
   public CompletableFuture<Boolean> mayUse(HttpCall call, String key, boolean all) {
     boolean writes = !READS.contains(call.method());
@@ -96,7 +98,7 @@ public final class V2Guard {
     return tree.role(Role.GUEST.name()).filter(role -> role.value().permits(key, writes, false)).isPresent();
   }
 
-  /** Answers a request to {@code /v2/members} by {@code then}, or refuses it. */
+  /** Runs {@code then} if the request to {@code /v2/members} is allowed, and refuses it otherwise. */
   public void admitToMembers(HttpCall call, Runnable then) {
     decide(call, maySeeOrChangeMembers(call), admitted -> {
       if (admitted) {
@@ -114,7 +116,7 @@ public final class V2Guard {
     return v3.areAsked() || isOpen() ? isRootOfV3(call) : isRoot(call);
   }
 
-  /** Whether a request to {@code /v2/auth} may go on. */
+  /** Whether a request to {@code /v2/auth} is allowed. */
   CompletableFuture<Boolean> mayManageUsers(HttpCall call) {
     return tree.isEnabled() ? isRoot(call) : isRootOfV3(call);
   }
@@ -134,7 +136,7 @@ public final class V2Guard {
     return admitted ? YES : NO;
   }
 
-  /** Hashing is slow, so it is done for those only whose rights would do. */
+  /** Hashing is slow, so the password is checked only if the user has sufficient permissions. */
   private CompletableFuture<Boolean> fits(Credentials.Password login, Predicate<User> rights) {
     return tree.user(login.user()).map(AuthTree.Kept::value).filter(rights)
         .map(user -> passwords.fits(login.password(), user.passwordHash())).orElse(NO);

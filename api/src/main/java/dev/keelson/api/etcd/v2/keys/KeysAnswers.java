@@ -8,12 +8,12 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 
-/** Writes the responses of {@code /v2/keys}. */
+/** Writes the responses of {@code /v2/keys}. Thread-safe. */
 final class KeysAnswers {
   private final Header clusterId;
   private final Supplier<RaftStatus> raft;
 
-  /** Between two writes all answers have the same headers. */
+  /** Cached, because the headers change only with a write. */
   private final AtomicReference<CachedHeaders> last = new AtomicReference<>(new CachedHeaders(-1, -1, -1, List.of()));
 
   private record CachedHeaders(long index, long raftIndex, long raftTerm, List<Header> headers) {}
@@ -23,7 +23,7 @@ final class KeysAnswers {
     this.raft = raft;
   }
 
-  /** The index of the tree, and the current state of the Raft log. */
+  /** Returns the headers with the tree's index and the current Raft index and term. */
   List<Header> headers(long index) {
     var now = raft.get();
     var cached = last.get();

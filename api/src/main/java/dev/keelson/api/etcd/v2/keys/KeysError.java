@@ -8,7 +8,7 @@ import dev.keelson.store.v2.TreeRefusal;
  * An error of {@code /v2/keys}.
  *
  * @param cause may be empty
- * @param index the tree's; 0 when the tree was not asked
+ * @param index the tree's index; 0 if the request did not reach the tree
  */
 record KeysError(int code, String message, Bytes cause, long index) {
   /** Why a request never reaches the tree. */

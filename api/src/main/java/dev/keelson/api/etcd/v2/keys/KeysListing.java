@@ -15,7 +15,7 @@ import java.util.Optional;
  * object's lock when they use the cursor.
  */
 final class KeysListing {
-  /** Big enough to amortise a thread hop, small against what a connection may have waiting. */
+  /** Large enough to amortize a thread hop, but small relative to a connection's outbox. */
   private static final int PIECE_BYTES = 64 << 10;
 
   private final TreeService treeService;
@@ -23,7 +23,7 @@ final class KeysListing {
   private final AnswerStream stream;
   private final Json json = new Json();
 
-  /** For each directory that has not closed: whether it has shown a child. */
+  /** One entry per open directory: whether a child has been written. */
   private final Deque<Boolean> populated = new ArrayDeque<>();
 
   private boolean closed;

@@ -27,11 +27,7 @@ public final class KeysPage implements HttpHandler {
   private final V2Guard guard;
   private final CatchUp catchUp;
 
-  /**
-   * For one member.
-   *
-   * @param clusterId in hexadecimal
-   */
+  /** Creates the page. {@code clusterId} is hexadecimal. */
   public KeysPage(TreeService tree, V2Guard guard, CatchUp catchUp, String clusterId, Supplier<RaftStatus> raft) {
     this.tree = tree;
     this.guard = guard;
@@ -40,7 +36,7 @@ public final class KeysPage implements HttpHandler {
     this.answers = new KeysAnswers(clusterId, raft);
   }
 
-  /** Whether a path, in octets, is one of ours. */
+  /** Whether the path is {@code /v2/keys} or below it. */
   public static boolean serves(String path) {
     return path.startsWith(KeysParser.PREFIX)
         && (path.length() == KeysParser.PREFIX.length() || path.charAt(KeysParser.PREFIX.length()) == '/');
@@ -71,7 +67,7 @@ public final class KeysPage implements HttpHandler {
 
   private void admit(HttpCall call, KeysRequest.Sound request) {
     BooleanSupplier outdated = request instanceof KeysRequest.Watch ? catchUp.outdated(guard::version) : () -> false;
-    tree.gotten(guard.hasSwitch()); // etcd looks here whether users are enabled, and may find nothing
+    tree.gotten(guard.hasSwitch()); // etcd reads the auth flag here, which counts in its statistics
     if (guard.isOpen()) {
       ask(call, request, outdated);
       return;
@@ -94,7 +90,7 @@ public final class KeysPage implements HttpHandler {
     }
   }
 
-  /** Most reads are of a file that is in memory: to hand them to another thread would cost more than they do. */
+  /** Serves a cached file on the calling thread, because a thread hop would cost more than the read. */
   private void read(HttpCall call, KeysRequest.Read read) {
     var seen = read.quorum() ? Optional.<TreeReply>empty() : tree.getCached(read.path());
     if (seen.isPresent()) {

@@ -9,7 +9,7 @@ import java.util.Optional;
  * The validated parameters of a request. Absent numbers are 0 and absent booleans false, unless their absence has a
  * meaning.
  *
- * @param ttl how long to live; absent when nothing was said
+ * @param ttl the TTL in seconds, if given
  */
 record KeysParameters(
     Form form,
@@ -19,10 +19,10 @@ record KeysParameters(
     Optional<Long> ttl,
     Optional<Boolean> prevExist,
     boolean refresh) {
-  /** Those that are false unless said otherwise. */
+  /** The boolean parameters that default to false. */
   record Flags(boolean recursive, boolean waits, boolean dir, boolean quorum, boolean streams, boolean silent) {}
 
-  /** The first thing that is wrong with a request. */
+  /** The first validation error of a request. */
   static final class Wrong extends Exception {
     private static final long serialVersionUID = 1L;
 
@@ -103,7 +103,7 @@ record KeysParameters(
     return optional(form, name, true).orElse(false);
   }
 
-  /** etcd puts the names of some into quotation marks when it complains. */
+  /** Parses an optional boolean. etcd quotes only some parameter names in its errors. */
   private static Optional<Boolean> optional(Form form, String name, boolean quoted) throws Wrong {
     if (!form.has(name)) {
       return Optional.empty();
@@ -131,7 +131,7 @@ record KeysParameters(
     return Bytes.wrap(form.octets("prevValue"));
   }
 
-  /** Whether the node has to be as the client thinks. */
+  /** Whether the request has a {@code prevIndex} or {@code prevValue} condition. */
   boolean compares() {
     return prevIndex != 0 || form.has("prevValue");
   }

@@ -13,12 +13,14 @@ import java.util.function.LongSupplier;
 
 /** Determines the operation from the method and parameters of a request. */
 final class KeysParser {
-  /** Where the keys are; what follows is the path in the tree. */
+  /** The URL prefix, which is followed by the path in the tree. */
   static final String PREFIX = "/v2/keys";
 
   private final LongSupplier nowNanos;
 
-  /** @param nowNanos the time of day, from which TTLs count, since 1970 */
+  /**
+   * @param nowNanos the Unix time, from which TTLs count
+   */
   KeysParser(LongSupplier nowNanos) {
     this.nowNanos = nowNanos;
   }

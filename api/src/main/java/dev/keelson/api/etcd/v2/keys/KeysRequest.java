@@ -6,13 +6,13 @@ import dev.keelson.store.v2.watch.TreeWatchRequest;
 
 /** The operation that a request to {@code /v2/keys} asks for. */
 sealed interface KeysRequest {
-  /** One that the tree is asked. */
+  /** A valid request, which is passed to the tree. */
   sealed interface Sound extends KeysRequest {
-    /** Whether it was said, with whatever method: rights depend on it. */
+    /** Whether {@code recursive=true} was given. Permissions depend on it, whatever the method. */
     boolean recursive();
   }
 
-  /** GET and HEAD. {@code quorum}: as a majority knows it. */
+  /** GET and HEAD. {@code quorum} requests a linearizable read. */
   record Read(TreePath path, boolean recursive, boolean quorum) implements Sound {}
 
   /** GET with {@code wait=true}. */
@@ -23,9 +23,9 @@ sealed interface KeysRequest {
     }
   }
 
-  /** PUT, POST, DELETE. {@code silent}: the answer need not hold the nodes. */
+  /** PUT, POST and DELETE. With {@code silent}, the response omits the nodes. */
   record Write(TreeCommand command, boolean recursive, boolean silent) implements Sound {}
 
-  /** It never reaches the tree. */
+  /** An invalid request. */
   record Refused(KeysError error) implements KeysRequest {}
 }

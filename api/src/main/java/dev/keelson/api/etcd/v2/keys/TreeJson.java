@@ -17,12 +17,12 @@ final class TreeJson {
     return json.closeObject().line();
   }
 
-  /** For clients that do not want the value back. */
+  /** Writes only the action, for {@code noValueOnSuccess}. */
   static byte[] actionAlone(TreeEvent event) {
     return new Json().openObject().name("action").text(event.action().word()).closeObject().line();
   }
 
-  /** With all that is in it. */
+  /** Writes a node with its children. */
   static void node(Json json, TreeNode node) {
     head(json, node);
     if (!node.nodes().isEmpty()) {
@@ -33,7 +33,7 @@ final class TreeJson {
     tail(json, node);
   }
 
-  /** What comes before a directory's children. */
+  /** Writes the fields that precede a directory's children. */
   static void head(Json json, TreeNode node) {
     json.openObject();
     if (!node.path().isRoot()) {

@@ -15,7 +15,7 @@ final class MemberJson {
     return json.line();
   }
 
-  /** By ascending id. */
+  /** Writes the members sorted by ID. */
   static byte[] collection(List<Member> members) {
     var json = new Json().openObject().name("members").openArray();
     members.stream().sorted(Comparator.comparing(Member::id, Long::compareUnsigned))

@@ -30,11 +30,7 @@ public final class MembersForPeers implements PeerPages {
   private final String clusterId;
   private final ClusterVersion version;
 
-  /**
-   * For one member.
-   *
-   * @param clusterId in hexadecimal
-   */
+  /** Creates the pages. {@code clusterId} is hexadecimal. */
   public MembersForPeers(Store store, Executor readers, String clusterId, ClusterVersion version) {
     this.store = store;
     this.readers = readers;

@@ -31,12 +31,7 @@ public final class MembersPage implements HttpHandler {
   private final LongSupplier leaderId;
   private final Map<String, String> headers;
 
-  /**
-   * For one member.
-   *
-   * @param leaderId 0 when none is known
-   * @param clusterId in hexadecimal
-   */
+  /** Creates the page. {@code leaderId} gives 0 without a leader, and {@code clusterId} is hexadecimal. */
   public MembersPage(MemberChanges changes, V2Guard guard, LongSupplier leaderId, String clusterId) {
     this.changes = changes;
     this.guard = guard;
@@ -44,7 +39,7 @@ public final class MembersPage implements HttpHandler {
     this.headers = Map.of(Answers.CLUSTER_ID, clusterId);
   }
 
-  /** Whether a path, in octets, is one of ours. */
+  /** Whether the path is {@code /v2/members} or below it. */
   public static boolean serves(String path) {
     return path.equals(PATH) || path.startsWith(PATH + "/");
   }
@@ -93,7 +88,7 @@ public final class MembersPage implements HttpHandler {
     }
   }
 
-  /** A member that has left is nothing that etcd has foreseen here. */
+  /** Updating a removed member fails with 500, because etcd does not handle that case. */
   private void moved(HttpCall call, Outcome outcome) {
     if (outcome instanceof Outcome.Refused(Refusal.MemberRemoved _)) {
       failed(call);
@@ -134,7 +129,7 @@ public final class MembersPage implements HttpHandler {
         return;
       }
     } catch (NumberFormatException _) {
-      // no member has it
+      // Not a valid ID; refused below.
     }
     refuse(call, 404, UNKNOWN + id);
   }

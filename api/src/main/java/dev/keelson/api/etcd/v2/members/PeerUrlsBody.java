@@ -16,7 +16,7 @@ final class PeerUrlsBody {
 
   private PeerUrlsBody() {}
 
-  /** etcd compares letter by letter, unless something follows a semicolon. */
+  /** As in etcd, the comparison is case-sensitive unless the type has parameters. */
   static boolean isJson(String contentType) {
     int semicolon = contentType.indexOf(';');
     return semicolon < 0

@@ -6,13 +6,13 @@ import dev.keelson.raft.LeadershipListener;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicReference;
 
-/** Remembers the current leader, and since when this member has known it. Any thread. */
+/** Remembers the current leader, and since when this member has known it. Thread-safe. */
 public final class LeaderTracker implements LeadershipListener {
   private final Time time;
   private final WallTime wallTime;
   private final AtomicReference<Seen> seen = new AtomicReference<>(new Seen(0, 0, 0));
 
-  /** Both clocks, when a leader came. */
+  /** A leader, and when it was first seen by both clocks. */
   private record Seen(long leaderId, long sinceMonotonic, long sinceUnix) {}
 
   public LeaderTracker(Time time, WallTime wallTime) {
@@ -34,7 +34,7 @@ public final class LeaderTracker implements LeadershipListener {
     }
   }
 
-  /** 0 before the first. */
+  /** Returns 0 until a leader has been seen. */
   long leaderId() {
     return seen.get().leaderId();
   }

@@ -17,7 +17,7 @@ import java.util.function.Supplier;
 
 /** {@code /v2/stats/self}, {@code /leader} and {@code /store}. */
 public final class StatsPages {
-  /** etcd's lowest latency before there was any. */
+  /** The minimum latency that etcd reports before the first sample. */
   private static final double NO_LATENCY = 0x1p63;
 
   private final String name;
@@ -27,11 +27,7 @@ public final class StatsPages {
   private final LeaderTracker leaderTracker;
   private final Supplier<TreeStats> tree;
 
-  /**
-   * For one member.
-   *
-   * @param startedUnix when its process started, in nanoseconds
-   */
+  /** Creates the pages. {@code startedUnix} is the start of the process, in nanoseconds. */
   public StatsPages(
       String name, long memberId, long startedUnix, Replica replica, LeaderTracker leaderTracker,
           Supplier<TreeStats> tree) {
@@ -43,7 +39,7 @@ public final class StatsPages {
     this.tree = tree;
   }
 
-  /** By path. */
+  /** Returns the pages, keyed by path. */
   public Map<String, Page> pages() {
     return Map.of(
         "/v2/stats/self", Texts.getOnly(this::self),

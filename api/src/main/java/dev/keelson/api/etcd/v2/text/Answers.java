@@ -10,7 +10,7 @@ public final class Answers {
   public static final String JSON = "application/json";
   public static final String CLUSTER_ID = "X-Etcd-Cluster-Id";
 
-  /** Go sends what is larger in chunks, since it did not count before it began. */
+  /** Go's server sends larger bodies chunked, without a Content-Length. */
   private static final int COUNTED_BYTES_MAX = 2_048;
 
   private Answers() {}

@@ -13,15 +13,14 @@ import org.jspecify.annotations.Nullable;
  * The parameters of a request as Go's {@code ParseForm} collects them: the body's before the query's, and the first
  * value of each. Names and values are bytes.
  *
- * @param fault what was malformed first; the rest is there nevertheless
+ * @param fault the first parse error; the valid parameters are still present
  */
 public record Form(List<FormPairs.Pair> pairs, Optional<String> fault) {
-  /** Without parameters. */
   public static final Form NONE = new Form(List.of(), Optional.empty());
 
   private static final String URL_ENCODED = "application/x-www-form-urlencoded";
 
-  /** Go's own bound of a form; what is larger is refused, whatever it holds. */
+  /** Go's size limit for a form body. */
   public static final int BODY_BYTES_MAX = 10 << 20;
 
   private static final Set<String> WITH_BODY = Set.of("PUT", "POST", "PATCH");
@@ -62,7 +61,7 @@ public record Form(List<FormPairs.Pair> pairs, Optional<String> fault) {
     return new Form(all, fault.or(query::fault));
   }
 
-  /** Whether nothing was said, neither right nor wrong. */
+  /** Whether there are neither parameters nor a parse error. */
   public boolean isEmpty() {
     return pairs.isEmpty() && fault.isEmpty();
   }
@@ -71,13 +70,13 @@ public record Form(List<FormPairs.Pair> pairs, Optional<String> fault) {
     return find(name) != null;
   }
 
-  /** Empty when it is absent. */
+  /** Returns the first value, or an empty string if it is absent. */
   public String text(String name) {
     String found = find(name);
     return found == null ? "" : found;
   }
 
-  /** Requests have few parameters, and most one or none: a table would cost more than it saves. */
+  /** Searches linearly, because most requests have at most one parameter. */
   private @Nullable String find(String name) {
     for (int at = 0; at < pairs.size(); at++) {
       if (pairs.get(at).name().equals(name)) {
@@ -91,13 +90,13 @@ public record Form(List<FormPairs.Pair> pairs, Optional<String> fault) {
     return text(name).getBytes(StandardCharsets.ISO_8859_1);
   }
 
-  /** As Go's {@code strconv.ParseBool}; nothing when it is neither. */
+  /** Parses a value like Go's {@code strconv.ParseBool}. Returns empty if it is invalid. */
   public Optional<Boolean> bool(String name) {
     return TRUE.contains(text(name)) ? Optional.of(true)
         : FALSE.contains(text(name)) ? Optional.of(false) : Optional.empty();
   }
 
-  /** As Go's {@code strconv.ParseUint}: digits alone, in 64 bits; nothing when it is not that. */
+  /** Parses a value like Go's {@code strconv.ParseUint} with 64 bits. Returns empty if it is invalid. */
   public Optional<Long> unsigned(String name) {
     var text = text(name);
     if (text.isEmpty() || !text.chars().allMatch(next -> next >= '0' && next <= '9')) {
