@@ -17,12 +17,13 @@ import java.util.stream.Stream;
  */
 record CallChecks(Auth auth, BooleanSupplier isLearner, RecoveryRequired recovery) {
   /** Adds the authentication and recovery checks, which also apply to calls from within the process. */
-  List<ServerServiceDefinition> withChecks(Stream<ServerServiceDefinition> services) {
+  List<ServerServiceDefinition> withAuthChecks(Stream<ServerServiceDefinition> services) {
     return services.map(service -> ServerInterceptors.intercept(service, auth.interceptor(), recovery)).toList();
   }
 
   /** Adds the checks that apply only to remote calls. The last interceptor runs first. */
-  List<ServerServiceDefinition> admitting(Stream<ServerServiceDefinition> services, BooleanSupplier leaderKnown) {
+  List<ServerServiceDefinition> withRemoteChecks(
+      Stream<ServerServiceDefinition> services, BooleanSupplier leaderKnown) {
     var learner = new LearnerLimits(isLearner);
     var leader = new LeaderRequired(leaderKnown);
     return services.map(service -> ServerInterceptors.intercept(service, leader, learner)).toList();

@@ -69,7 +69,7 @@ final class Services implements AutoCloseable {
     var random = new Random();
     this.local = new LocalKv(backend, guard, followers.hub(), random::nextLong);
     int messageBytesMax = Limits.messageBytesMax(settings.client().requestBytesMax());
-    var primary = callChecks.withChecks(Stream.of(
+    var primary = callChecks.withAuthChecks(Stream.of(
         KvService.define(backend, guard, settings.client().txnOpsMax()),
         LeaseService.define(backend, guard, leaderLoss, leases, followers.leases(), random::nextLong,
             callChecks.auth().interceptor()),
@@ -81,7 +81,7 @@ final class Services implements AutoCloseable {
         callChecks.auth().service(),
         health.bindService()));
     var parts = InProcessCalls.uncounted(primary);
-    this.all = callChecks.admitting(
+    this.all = callChecks.withRemoteChecks(
         Stream.concat(primary.stream(), Stream.of(LockService.define(parts), ElectionService.define(parts))),
         leaderKnown);
   }

@@ -173,7 +173,7 @@ final class Wiring {
     all.replica.start();
     parts.add(all.replica);
     all.store.whenShrunk(all.replica::trimLog);
-    strikeOthers(all.store, all.replica);
+    removeOthers(all.store, all.replica);
     all.members.start();
     takeOver(all.store, all.replica);
     all.keeper.start();
@@ -245,9 +245,9 @@ final class Wiring {
   }
 
   /** A member started with --force-new-cluster leaves the other members permanently. */
-  private void strikeOthers(Store store, Replica replica) throws IOException {
+  private void removeOthers(Store store, Replica replica) throws IOException {
     if (begin == ReplicaSettings.Start.ALONE) {
-      new SoleMember(identity, replica, requestTimeout()).strikeOthers(store);
+      new SoleMember(identity, replica, requestTimeout()).removeOthers(store);
       directory.setLeavingOthers(false);
     }
   }

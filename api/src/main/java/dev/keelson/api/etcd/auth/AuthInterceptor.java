@@ -194,7 +194,7 @@ public final class AuthInterceptor implements ServerInterceptor, WatchAuthorizer
   public Function<KeyRange, Optional<String>> of(Metadata headers, Attributes connection) {
     return range -> {
       if (remoteGuard.restricts(connection) && remoteGuard.isReserved(range)) {
-        return Optional.of(inGoWords(RemoteGuard.REFUSED));
+        return Optional.of(goErrorText(RemoteGuard.REFUSED));
       }
       if (!accounts.now().enabled()) {
         return Optional.empty();
@@ -203,17 +203,17 @@ public final class AuthInterceptor implements ServerInterceptor, WatchAuthorizer
       if (caller instanceof Caller.Named(String user)) {
         return accounts.now().permits(user, Permission.Kind.READ, range)
             ? Optional.empty()
-            : Optional.of(toException(EtcdError.PERMISSION_DENIED));
+            : Optional.of(goErrorText(EtcdError.PERMISSION_DENIED));
       }
-      return refusal(caller).map(AuthInterceptor::toException);
+      return refusal(caller).map(AuthInterceptor::goErrorText);
     };
   }
 
-  private static String toException(EtcdError error) {
-    return inGoWords(error.status());
+  private static String goErrorText(EtcdError error) {
+    return goErrorText(error.status());
   }
 
-  private static String inGoWords(Status status) {
+  private static String goErrorText(Status status) {
     return "rpc error: code = " + GoCode.name(status.getCode()) + " desc = " + status.getDescription();
   }
 }

@@ -47,7 +47,7 @@ final class AuthService {
             .thenApply(header -> AuthEnableResponse.newBuilder().setHeader(header).build())))
         .addMethod(Unary.method(AuthGrpc.getAuthDisableMethod(), _ -> change(new AuthCommand.Disable())
             .thenApply(header -> AuthDisableResponse.newBuilder().setHeader(header).build())))
-        .addMethod(Unary.method(AuthGrpc.getAuthStatusMethod(), _ -> look(state -> AuthStatusResponse.newBuilder()
+        .addMethod(Unary.method(AuthGrpc.getAuthStatusMethod(), _ -> readState(state -> AuthStatusResponse.newBuilder()
             .setHeader(header()).setEnabled(state.enabled()).setAuthRevision(state.revision()).build())))
         .addMethod(Unary.method(AuthGrpc.getAuthenticateMethod(), this::authenticate));
     new Users(this, passwords).addTo(service);
@@ -62,8 +62,8 @@ final class AuthService {
   }
 
   /** Reads users and roles linearizably. */
-  <A> CompletableFuture<A> look(Function<AuthState, A> look) {
-    return backend.reads().confirmed().thenApply(_ -> look.apply(accounts.now()));
+  <A> CompletableFuture<A> readState(Function<AuthState, A> read) {
+    return backend.reads().confirmed().thenApply(_ -> read.apply(accounts.now()));
   }
 
   ResponseHeader header() {
@@ -77,7 +77,7 @@ final class AuthService {
 
   /** The user with that name and password; fails with etcd's error if there is none. */
   CompletableFuture<User> verify(AuthenticateRequest request) {
-    return look(state -> user(state, request)).thenCompose(user -> passwords
+    return readState(state -> user(state, request)).thenCompose(user -> passwords
         .fits(request.getPassword(), user.passwordHash())
         .thenApply(fits -> {
           if (!fits) {

@@ -37,16 +37,17 @@ record JwtKeys(Optional<JWSSigner> signer, JWSVerifier verifier) {
    * @throws IOException when there is no key, or none that fits the algorithm or the other key
    */
   static JwtKeys read(JWSAlgorithm algorithm, Map<String, String> options) throws IOException {
-    String own = options.getOrDefault(PRIVATE, "");
-    String open = options.getOrDefault(PUBLIC, "");
+    String privateFile = options.getOrDefault(PRIVATE, "");
+    String publicFile = options.getOrDefault(PUBLIC, "");
     boolean shared = JWSAlgorithm.Family.HMAC_SHA.contains(algorithm);
-    if (own.isEmpty() && (shared || open.isEmpty())) {
+    if (privateFile.isEmpty() && (shared || publicFile.isEmpty())) {
       throw new IOException("auth: missing key data: --auth-token=jwt needs priv-key=FILE to sign tokens"
           + (shared ? "" : ", or pub-key=FILE to only verify them"));
     }
     try {
-      JwtKeys keys = shared ? secret(TextFile.bytes(Path.of(own))) : own.isEmpty()
-          ? new JwtKeys(Optional.empty(), verifier(PemFiles.publicKey(open), open)) : pair(own, open);
+      JwtKeys keys = shared ? secret(TextFile.bytes(Path.of(privateFile))) : privateFile.isEmpty()
+          ? new JwtKeys(Optional.empty(), verifier(PemFiles.publicKey(publicFile), publicFile))
+          : pair(privateFile, publicFile);
       if (!keys.verifier.supportedJWSAlgorithms().contains(algorithm)) {
         throw new IOException("--auth-token: the key does not match sign-method=" + algorithm + "; use one of "
             + keys.verifier.supportedJWSAlgorithms().stream().map(JWSAlgorithm::getName).sorted().toList());
@@ -62,14 +63,14 @@ record JwtKeys(Optional<JWSSigner> signer, JWSVerifier verifier) {
     return new JwtKeys(Optional.of(new MACSigner(secret)), new MACVerifier(secret));
   }
 
-  private static JwtKeys pair(String own, String open) throws IOException, JOSEException {
-    var key = PemFiles.key(own);
+  private static JwtKeys pair(String privateFile, String publicFile) throws IOException, JOSEException {
+    var key = PemFiles.key(privateFile);
     var publicKey = PemFiles.publicHalf(key);
-    if (!open.isEmpty() && !Arrays.equals(publicKey.getEncoded(), PemFiles.publicKey(open).getEncoded())) {
-      throw new IOException("auth: public and private keys don't match: " + open + ", " + own);
+    if (!publicFile.isEmpty() && !Arrays.equals(publicKey.getEncoded(), PemFiles.publicKey(publicFile).getEncoded())) {
+      throw new IOException("auth: public and private keys don't match: " + publicFile + ", " + privateFile);
     }
     JWSSigner signer = key instanceof ECPrivateKey ec ? new ECDSASigner(ec) : new RSASSASigner(key);
-    return new JwtKeys(Optional.of(signer), verifier(publicKey, own));
+    return new JwtKeys(Optional.of(signer), verifier(publicKey, privateFile));
   }
 
   private static JWSVerifier verifier(PublicKey key, String file) throws IOException, JOSEException {

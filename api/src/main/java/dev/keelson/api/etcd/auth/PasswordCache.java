@@ -15,27 +15,27 @@ import org.jspecify.annotations.Nullable;
  */
 final class PasswordCache {
   /** About 100 KiB when all slots are in use. */
-  private static final int PLACES = 1 << 10;
+  private static final int SLOTS = 1 << 10;
 
-  private final AtomicReferenceArray<byte @Nullable []> places = new AtomicReferenceArray<>(PLACES);
+  private final AtomicReferenceArray<byte @Nullable []> slots = new AtomicReferenceArray<>(SLOTS);
 
   /** The cache key for this password and hash. */
-  static byte[] proof(byte[] password, String hash) {
+  static byte[] cacheKey(byte[] password, String hash) {
     var digest = Sha256.newDigest();
     digest.update(hash.getBytes(StandardCharsets.UTF_8)); // hashes have a fixed length, so no separator is needed
     return digest.digest(password);
   }
 
-  boolean has(byte[] proof) {
-    byte[] known = places.get(place(proof));
-    return known != null && MessageDigest.isEqual(known, proof);
+  boolean has(byte[] cacheKey) {
+    byte[] known = slots.get(slot(cacheKey));
+    return known != null && MessageDigest.isEqual(known, cacheKey);
   }
 
-  void add(byte[] proof) {
-    places.set(place(proof), proof);
+  void add(byte[] cacheKey) {
+    slots.set(slot(cacheKey), cacheKey);
   }
 
-  private static int place(byte[] proof) {
-    return ((proof[0] & 0xff) << 8 | (proof[1] & 0xff)) % PLACES;
+  private static int slot(byte[] cacheKey) {
+    return ((cacheKey[0] & 0xff) << 8 | (cacheKey[1] & 0xff)) % SLOTS;
   }
 }

@@ -24,7 +24,7 @@ public final class Passwords implements AutoCloseable {
   private final int cost;
   private final SecureRandom random = new SecureRandom();
   private final Readers thread = new Readers("password", 1, WAITING_MAX);
-  private final PasswordCache proven = new PasswordCache();
+  private final PasswordCache verified = new PasswordCache();
 
   /**
    * @param cost the bcrypt cost; each increment doubles the time
@@ -43,15 +43,15 @@ public final class Passwords implements AutoCloseable {
 
   /** Whether the password matches the hash. Completes at once for a cached password. */
   public CompletableFuture<Boolean> fits(String password, String hash) {
-    byte[] proof = PasswordCache.proof(bytes(password), hash);
-    if (proven.has(proof)) {
+    byte[] cacheKey = PasswordCache.cacheKey(bytes(password), hash);
+    if (verified.has(cacheKey)) {
       return YES;
     }
     return later(() -> {
       // A new client often sends many requests at once, and the first one fills the cache for the rest.
-      boolean fits = proven.has(proof) || OpenBSDBCrypt.checkPassword(hash, bytes(password));
+      boolean fits = verified.has(cacheKey) || OpenBSDBCrypt.checkPassword(hash, bytes(password));
       if (fits) {
-        proven.add(proof);
+        verified.add(cacheKey);
       }
       return fits;
     });

@@ -33,8 +33,8 @@ record Roles(AuthService auth) {
         .addMethod(Unary.method(AuthGrpc.getRoleGrantPermissionMethod(), this::grant))
         .addMethod(Unary.method(AuthGrpc.getRoleRevokePermissionMethod(), this::revoke))
         .addMethod(Unary.method(AuthGrpc.getRoleGetMethod(), request ->
-            auth.look(state -> get(state, request.getRole()))))
-        .addMethod(Unary.method(AuthGrpc.getRoleListMethod(), _ -> auth.look(state ->
+            auth.readState(state -> get(state, request.getRole()))))
+        .addMethod(Unary.method(AuthGrpc.getRoleListMethod(), _ -> auth.readState(state ->
             AuthRoleListResponse.newBuilder().setHeader(auth.header()).addAllRoles(state.roles().keySet()).build())));
   }
 

@@ -26,7 +26,7 @@ public final class RootRights {
   }
 
   /** Whether authentication is enabled. */
-  public boolean areAsked() {
+  public boolean isAuthEnabled() {
     return accounts.now().enabled();
   }
 

@@ -23,7 +23,7 @@ import javax.crypto.spec.SecretKeySpec;
  * creating one needs no log entry.
  */
 final class SimpleTokens implements Tokens {
-  private static final String SEAL = "HmacSHA256";
+  private static final String MAC_ALGORITHM = "HmacSHA256";
   private static final Base64.Encoder ENCODER = Base64.getUrlEncoder().withoutPadding();
   private static final long SECOND_NANOS = 1_000_000_000L;
 
@@ -72,7 +72,7 @@ final class SimpleTokens implements Tokens {
   @Override
   public String issue(AuthState state, User user) {
     var claims = new Claims(user.name(), user.since(), state.revision(), time.unixNanos() / SECOND_NANOS);
-    return claims.text() + "." + seal(state.secret(), claims.text());
+    return claims.text() + "." + sign(state.secret(), claims.text());
   }
 
   @Override
@@ -101,9 +101,9 @@ final class SimpleTokens implements Tokens {
     if (claims.revision > state.revision()) {
       return new Holder.FromTheFuture();
     }
-    boolean sealed = !state.secret().isEmpty() && MessageDigest.isEqual(
-        seal(state.secret(), claims.text()).getBytes(UTF_8), token.substring(dot + 1).getBytes(UTF_8));
-    if (!sealed || now - claims.issuedSeconds * SECOND_NANOS > idleMax.toNanos() || !isCurrent(state, claims)) {
+    boolean authentic = !state.secret().isEmpty() && MessageDigest.isEqual(
+        sign(state.secret(), claims.text()).getBytes(UTF_8), token.substring(dot + 1).getBytes(UTF_8));
+    if (!authentic || now - claims.issuedSeconds * SECOND_NANOS > idleMax.toNanos() || !isCurrent(state, claims)) {
       return new Holder.Invalid();
     }
     remember(token, new Seen(claims, state.secret(), now));
@@ -124,13 +124,13 @@ final class SimpleTokens implements Tokens {
     return user != null && user.since() == claims.since;
   }
 
-  private static String seal(Bytes secret, String text) {
+  private static String sign(Bytes secret, String text) {
     try {
-      var mac = Mac.getInstance(SEAL);
-      mac.init(new SecretKeySpec(secret.array(), SEAL));
+      var mac = Mac.getInstance(MAC_ALGORITHM);
+      mac.init(new SecretKeySpec(secret.array(), MAC_ALGORITHM));
       return ENCODER.encodeToString(mac.doFinal(text.getBytes(UTF_8)));
     } catch (GeneralSecurityException missing) {
-      throw new IllegalStateException(SEAL + " is not available", missing);
+      throw new IllegalStateException(MAC_ALGORITHM + " is not available", missing);
     }
   }
 }

@@ -32,8 +32,8 @@ record Users(AuthService auth, Passwords passwords) {
             auth.change(new AuthCommand.RevokeRole(request.getName(), request.getRole()))
                 .thenApply(header -> AuthUserRevokeRoleResponse.newBuilder().setHeader(header).build())))
         .addMethod(Unary.method(AuthGrpc.getUserGetMethod(), request ->
-            auth.look(state -> get(state, request.getName()))))
-        .addMethod(Unary.method(AuthGrpc.getUserListMethod(), _ -> auth.look(state ->
+            auth.readState(state -> get(state, request.getName()))))
+        .addMethod(Unary.method(AuthGrpc.getUserListMethod(), _ -> auth.readState(state ->
             AuthUserListResponse.newBuilder().setHeader(auth.header()).addAllUsers(state.users().keySet()).build())));
   }
 

@@ -19,7 +19,7 @@ public final class LeaderLoss {
   private final Duration electionTimeout;
   private final Set<Runnable> streams = new LinkedHashSet<>();
   private Loop.Timer next = Loop.Timer.NONE;
-  private int looksWithoutLeader;
+  private int checksWithoutLeader;
 
   public LeaderLoss(Loop loop, BooleanSupplier leaderKnown, Duration electionTimeout) {
     this.loop = loop;
@@ -33,8 +33,8 @@ public final class LeaderLoss {
       loop.post(() -> {
         streams.add(ended);
         if (streams.size() == 1) {
-          looksWithoutLeader = 0;
-          next = loop.after(electionTimeout, this::look);
+          checksWithoutLeader = 0;
+          next = loop.after(electionTimeout, this::check);
         }
       });
     }
@@ -50,13 +50,13 @@ public final class LeaderLoss {
     });
   }
 
-  private void look() {
-    looksWithoutLeader = leaderKnown.getAsBoolean() ? 0 : looksWithoutLeader + 1;
-    if (looksWithoutLeader >= Limits.LOOKS_WITHOUT_LEADER_MAX) {
+  private void check() {
+    checksWithoutLeader = leaderKnown.getAsBoolean() ? 0 : checksWithoutLeader + 1;
+    if (checksWithoutLeader >= Limits.CHECKS_WITHOUT_LEADER_MAX) {
       List.copyOf(streams).forEach(Runnable::run);
       streams.clear();
       return;
     }
-    next = loop.after(electionTimeout, this::look);
+    next = loop.after(electionTimeout, this::check);
   }
 }

@@ -35,7 +35,7 @@ public final class Limits {
   private static final int GRPC_OVERHEAD_BYTES = 512 << 10;
 
   /** The number of leaderless checks, an election timeout apart, after which streams that require a leader end. */
-  static final int LOOKS_WITHOUT_LEADER_MAX = 3;
+  static final int CHECKS_WITHOUT_LEADER_MAX = 3;
 
   private Limits() {}
 

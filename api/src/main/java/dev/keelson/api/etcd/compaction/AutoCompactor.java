@@ -50,16 +50,16 @@ public final class AutoCompactor {
   }
 
   public void start() {
-    loop.post(schedule.looksAtOnce() ? this::look : this::lookLater);
+    loop.post(schedule.checksAtOnce() ? this::check : this::checkLater);
   }
 
-  private void lookLater() {
-    loop.after(schedule.step(), this::look);
+  private void checkLater() {
+    loop.after(schedule.step(), this::check);
   }
 
-  private void look() {
-    schedule.look(time.monotonicNanos(), revision.getAsLong(), replica.status().leads()).ifPresent(this::compact);
-    lookLater();
+  private void check() {
+    schedule.check(time.monotonicNanos(), revision.getAsLong(), replica.status().leads()).ifPresent(this::compact);
+    checkLater();
   }
 
   private void compact(long target) {

@@ -14,48 +14,48 @@ import java.util.OptionalLong;
  */
 final class PeriodicSchedule implements Schedule {
   private static final Duration INTERVAL_MAX = Duration.ofHours(1);
-  private static final int NOTES_PER_INTERVAL = 10;
+  private static final int SAMPLES_PER_INTERVAL = 10;
 
   private final Duration interval;
-  private final int notesMax;
-  private final Deque<Long> notes = new ArrayDeque<>();
+  private final int samplesMax;
+  private final Deque<Long> samples = new ArrayDeque<>();
   private Duration untilNext;
   private long lastNanos;
   private long lastRevision;
 
   PeriodicSchedule(Duration retention, long nowNanos) {
     this.interval = retention.compareTo(INTERVAL_MAX) > 0 ? INTERVAL_MAX : retention;
-    this.notesMax = (int) retention.dividedBy(step()) + 1;
+    this.samplesMax = (int) retention.dividedBy(step()) + 1;
     this.untilNext = retention;
     this.lastNanos = nowNanos;
   }
 
   @Override
   public Duration step() {
-    return interval.dividedBy(NOTES_PER_INTERVAL);
+    return interval.dividedBy(SAMPLES_PER_INTERVAL);
   }
 
   @Override
-  public boolean looksAtOnce() {
+  public boolean checksAtOnce() {
     return true;
   }
 
   @Override
-  public OptionalLong look(long nowNanos, long revision, boolean leads) {
+  public OptionalLong check(long nowNanos, long revision, boolean leads) {
     // Decide on the samples up to the previous step, then add the current sample.
     OptionalLong due = leads ? due(nowNanos) : OptionalLong.empty();
-    notes.addLast(revision);
-    if (notes.size() > notesMax) {
-      notes.removeFirst();
+    samples.addLast(revision);
+    if (samples.size() > samplesMax) {
+      samples.removeFirst();
     }
     return due;
   }
 
   private OptionalLong due(long nowNanos) {
-    if (notes.isEmpty() || nowNanos - lastNanos < untilNext.toNanos() || notes.getFirst() == lastRevision) {
+    if (samples.isEmpty() || nowNanos - lastNanos < untilNext.toNanos() || samples.getFirst() == lastRevision) {
       return OptionalLong.empty();
     }
-    return OptionalLong.of(notes.getFirst());
+    return OptionalLong.of(samples.getFirst());
   }
 
   @Override

@@ -20,12 +20,12 @@ final class RevisionSchedule implements Schedule {
   }
 
   @Override
-  public boolean looksAtOnce() {
+  public boolean checksAtOnce() {
     return false;
   }
 
   @Override
-  public OptionalLong look(long nowNanos, long revision, boolean leads) {
+  public OptionalLong check(long nowNanos, long revision, boolean leads) {
     long target = revision - kept;
     return leads && target > 0 && target != lastRevision ? OptionalLong.of(target) : OptionalLong.empty();
   }

@@ -5,18 +5,18 @@ import java.util.OptionalLong;
 
 /** Decides when to compact, and to which revision. Time and revisions are parameters. */
 sealed interface Schedule permits PeriodicSchedule, RevisionSchedule {
-  /** How often {@link #look} is to be called. */
+  /** How often {@link #check} is to be called. */
   Duration step();
 
   /** Whether the first check is immediate, to take the first sample, rather than after one step. */
-  boolean looksAtOnce();
+  boolean checksAtOnce();
 
   /**
    * Records the current revision, and returns the revision to compact to if a compaction is due.
    *
    * @param leads whether this member is the leader; followers only record
    */
-  OptionalLong look(long nowNanos, long revision, boolean leads);
+  OptionalLong check(long nowNanos, long revision, boolean leads);
 
   /** Records that the requested compaction has succeeded, or had been done before. */
   void compacted(long nowNanos, long revision);

@@ -12,11 +12,11 @@ final class Base64Text {
     try {
       return ByteString.copyFrom((forUrls ? Base64.getUrlDecoder() : Base64.getDecoder()).decode(text));
     } catch (IllegalArgumentException _) {
-      throw new BadJson("illegal base64 data at input byte " + firstStranger(text));
+      throw new BadJson("illegal base64 data at input byte " + firstInvalid(text));
     }
   }
 
-  private static int firstStranger(String text) {
+  private static int firstInvalid(String text) {
     int at = 0;
     while (at < text.length() && isDigit(text.charAt(at))) {
       at++;

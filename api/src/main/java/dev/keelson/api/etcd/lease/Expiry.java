@@ -29,28 +29,28 @@ final class Expiry {
   private final ReplicatedLeases replicated;
   private final boolean checkpoints;
   private final WorkMetrics work;
-  private final LongConsumer keptOn;
-  private final Queue<Long> ended = new ArrayDeque<>();
+  private final LongConsumer revocationFailed;
+  private final Queue<Long> expired = new ArrayDeque<>();
   private Loop.Timer timer = Loop.Timer.NONE;
   private long timerNanos = NEVER;
-  private long lookedNanos;
-  private boolean looking;
+  private long checkedNanos;
+  private boolean checking;
   private int inFlight;
   private long term;
 
   /**
-   * @param keptOn is notified of expired leases whose revocation failed
+   * @param revocationFailed is notified of expired leases whose revocation failed
    */
   Expiry(Loop loop, Time time, Lessor lessor, ReplicatedLeases replicated, boolean checkpoints, WorkMetrics work,
-      LongConsumer keptOn) {
+      LongConsumer revocationFailed) {
     this.loop = loop;
     this.time = time;
     this.lessor = lessor;
     this.replicated = replicated;
     this.checkpoints = checkpoints;
     this.work = work;
-    this.keptOn = keptOn;
-    this.lookedNanos = time.monotonicNanos() - Limits.EXPIRY_PAUSE.toNanos();
+    this.revocationFailed = revocationFailed;
+    this.checkedNanos = time.monotonicNanos() - Limits.EXPIRY_PAUSE.toNanos();
   }
 
   /** Records the term in which this member was elected. */
@@ -61,14 +61,14 @@ final class Expiry {
   /** Must be called when the lessor has changed: sets the timer for the first lease that expires. */
   void setTimer() {
     long dueNanos = dueNanos();
-    if (dueNanos == NEVER || looking) {
+    if (dueNanos == NEVER || checking) {
       return;
     }
-    long atNanos = Math.max(dueNanos, lookedNanos + Limits.EXPIRY_PAUSE.toNanos());
+    long atNanos = Math.max(dueNanos, checkedNanos + Limits.EXPIRY_PAUSE.toNanos());
     if (atNanos < timerNanos) {
       timer.cancel();
       timerNanos = atNanos;
-      timer = loop.after(Duration.ofNanos(Math.max(0, atNanos - time.monotonicNanos())), this::look);
+      timer = loop.after(Duration.ofNanos(Math.max(0, atNanos - time.monotonicNanos())), this::check);
     }
   }
 
@@ -76,7 +76,7 @@ final class Expiry {
   void stop() {
     timer.cancel();
     timerNanos = NEVER;
-    ended.clear();
+    expired.clear();
   }
 
   private long dueNanos() {
@@ -87,22 +87,22 @@ final class Expiry {
     return checkpoints ? Math.min(endNanos, lessor.nextCheckpointNanos().orElse(NEVER)) : endNanos;
   }
 
-  private void look() {
+  private void check() {
     timerNanos = NEVER;
     long nowNanos = time.monotonicNanos();
     if (dueNanos() > nowNanos) {
       setTimer(); // renewed meanwhile
       return;
     }
-    lookedNanos = nowNanos;
-    looking = true;
-    loop.deliver(replicated.confirm(), (_, failure) -> looked(failure == null));
+    checkedNanos = nowNanos;
+    checking = true;
+    loop.deliver(replicated.confirm(), (_, failure) -> confirmed(failure == null));
   }
 
-  private void looked(boolean leads) {
-    looking = false;
+  private void confirmed(boolean leads) {
+    checking = false;
     if (leads && lessor.primary()) {
-      ended.addAll(lessor.expired(time.monotonicNanos(), Limits.EXPIRIES_PER_LOOK_MAX));
+      expired.addAll(lessor.expired(time.monotonicNanos(), Limits.EXPIRIES_PER_CHECK_MAX));
       revoke();
       checkpoint();
     }
@@ -110,8 +110,8 @@ final class Expiry {
   }
 
   private void revoke() {
-    while (inFlight < Limits.REVOCATIONS_IN_FLIGHT_MAX && !ended.isEmpty()) {
-      long id = ended.remove();
+    while (inFlight < Limits.REVOCATIONS_IN_FLIGHT_MAX && !expired.isEmpty()) {
+      long id = expired.remove();
       if (lessor.remainingNanos(id, time.monotonicNanos()).orElse(1) > 0) {
         continue; // the lease was revoked, or granted again since
       }
@@ -121,7 +121,7 @@ final class Expiry {
         if (reply instanceof Reply.Done) {
           work.leaseExpired();
         } else {
-          keptOn.accept(id); // for example, during a CORRUPT alarm
+          revocationFailed.accept(id); // for example, during a CORRUPT alarm
         }
         revoke();
       });
@@ -130,7 +130,7 @@ final class Expiry {
 
   private void checkpoint() {
     if (checkpoints) {
-      List<Lease> due = lessor.dueForCheckpoint(time.monotonicNanos(), Limits.CHECKPOINTS_PER_LOOK_MAX);
+      List<Lease> due = lessor.dueForCheckpoint(time.monotonicNanos(), Limits.CHECKPOINTS_PER_CHECK_MAX);
       if (!due.isEmpty()) {
         loop.deliver(replicated.propose(term, new Command.CheckpointLeases(due)), (_, failure) -> {
           if (failure != null) {

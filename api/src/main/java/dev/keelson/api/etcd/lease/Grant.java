@@ -19,14 +19,14 @@ final class Grant implements Verb<LeaseGrantRequest, LeaseGrantResponse> {
   private final SpaceGuard space;
   private final Proposals proposals;
   private final Headers headers;
-  private final LongSupplier chance;
+  private final LongSupplier randomIds;
   private final long ttlSecondsMin;
 
-  Grant(SpaceGuard space, Proposals proposals, Headers headers, LongSupplier chance, long ttlSecondsMin) {
+  Grant(SpaceGuard space, Proposals proposals, Headers headers, LongSupplier randomIds, long ttlSecondsMin) {
     this.space = space;
     this.proposals = proposals;
     this.headers = headers;
-    this.chance = chance;
+    this.randomIds = randomIds;
     this.ttlSecondsMin = ttlSecondsMin;
   }
 
@@ -45,7 +45,7 @@ final class Grant implements Verb<LeaseGrantRequest, LeaseGrantResponse> {
 
   /** The ID is positive, because clients print it as an unsigned number; never 0, which means "choose one". */
   private long newId() {
-    return Math.max(1, chance.getAsLong() & Long.MAX_VALUE);
+    return Math.max(1, randomIds.getAsLong() & Long.MAX_VALUE);
   }
 
   private LeaseGrantResponse response(Reply.LeaseGranted granted) {

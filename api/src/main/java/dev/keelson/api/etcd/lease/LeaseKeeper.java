@@ -41,7 +41,8 @@ public final class LeaseKeeper implements CommitListener, LeadershipListener, Le
     this.settings = settings;
     this.replicated = new ReplicatedLeases(store, replica, settings.requestTimeout());
     this.leaseQueries = new LeaseQueries(loop, time, lessor, replicated, work);
-    this.expiry = new Expiry(loop, time, lessor, replicated, settings.checkpoints(), work, leaseQueries::keptOn);
+    this.expiry =
+        new Expiry(loop, time, lessor, replicated, settings.checkpoints(), work, leaseQueries::revocationFailed);
   }
 
   /** Enables expiry. Must be called after any import of etcd's data. */

@@ -59,7 +59,7 @@ final class LeaseQueries {
   }
 
   /** Fails the renewals that wait for this lease's revocation, so their clients can retry. */
-  void keptOn(long id) {
+  void revocationFailed(long id) {
     List<CompletableFuture<byte[]>> waiting = untilRevoked.remove(id);
     if (waiting != null) {
       waiting.forEach(LeaseQueries::refuse);

@@ -25,15 +25,15 @@ public final class LeaseService {
   /**
    * Creates the service.
    *
-   * @param chance a thread-safe source of random lease IDs
+   * @param randomIds a thread-safe source of random lease IDs
    */
   public static ServerServiceDefinition define(
       Backend backend, SpaceGuard space, LeaderLoss leaderLoss, LeaseSettings settings, LeaseKeeper keeper,
-      LongSupplier chance, RenewalCheck renewals) {
+      LongSupplier randomIds, RenewalCheck renewals) {
     long ttlSecondsMin = Limits.ttlSecondsMin(settings.electionTimeout());
     return ServerServiceDefinition.builder(LeaseGrpc.SERVICE_NAME)
         .addMethod(Unary.method(LeaseGrpc.getLeaseGrantMethod(),
-            new Grant(space, backend.proposals(), backend.headers(), chance, ttlSecondsMin)))
+            new Grant(space, backend.proposals(), backend.headers(), randomIds, ttlSecondsMin)))
         .addMethod(Unary.method(LeaseGrpc.getLeaseRevokeMethod(), request -> revoke(backend, request)))
         .addMethod(Unary.method(LeaseGrpc.getLeaseTimeToLiveMethod(),
             new TimeToLive(backend, settings.requestTimeout())))

@@ -11,12 +11,12 @@ final class Limits {
   static final Duration EXPIRY_PAUSE = Duration.ofMillis(500);
 
   /** Limits expiry to a thousand leases per second. */
-  static final int EXPIRIES_PER_LOOK_MAX = 500;
+  static final int EXPIRIES_PER_CHECK_MAX = 500;
 
   static final int REVOCATIONS_IN_FLIGHT_MAX = 16;
 
   /** The number of remaining TTLs in one log entry. */
-  static final int CHECKPOINTS_PER_LOOK_MAX = 1_000;
+  static final int CHECKPOINTS_PER_CHECK_MAX = 1_000;
 
   /** The limit per stream: enough to share a round trip to the leader, with little memory. */
   static final int RENEWALS_IN_FLIGHT_MAX = 32;

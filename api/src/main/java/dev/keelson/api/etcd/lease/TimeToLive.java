@@ -27,12 +27,12 @@ final class TimeToLive implements Verb<LeaseTimeToLiveRequest, LeaseTimeToLiveRe
   @Override
   public CompletableFuture<LeaseTimeToLiveResponse> answer(LeaseTimeToLiveRequest request) {
     byte[] question = LeaseQuestion.encode(new LeaseQuestion.Remaining(request.getID()));
-    CompletableFuture<LeaseTimeToLiveResponse.Builder> replicated = backend.reads().linearizable(() -> look(request));
+    var replicated = backend.reads().linearizable(() -> readLocal(request));
     return backend.replica().askLeader(question, timeout)
         .thenCombine(replicated, (answer, response) -> response(response, LeaseQuestion.seconds(answer)));
   }
 
-  private LeaseTimeToLiveResponse.Builder look(LeaseTimeToLiveRequest request) {
+  private LeaseTimeToLiveResponse.Builder readLocal(LeaseTimeToLiveRequest request) {
     try (View view = backend.store().view()) {
       var response = LeaseTimeToLiveResponse.newBuilder()
           .setHeader(backend.headers().at(view.revision()))

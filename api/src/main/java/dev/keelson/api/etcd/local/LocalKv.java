@@ -42,19 +42,19 @@ public final class LocalKv {
   private final SpaceGuard space;
   private final DeletionCheck deletions;
   private final WatchHub hub;
-  private final LongSupplier chance;
+  private final LongSupplier randomIds;
   private final Optional<Compare> fence;
 
   /**
-   * @param chance a thread-safe source of random lease IDs
+   * @param randomIds a thread-safe source of random lease IDs
    */
-  public LocalKv(Backend backend, SpaceGuard space, WatchHub hub, LongSupplier chance) {
+  public LocalKv(Backend backend, SpaceGuard space, WatchHub hub, LongSupplier randomIds) {
     this.backend = backend.withGrace(Limits.GRACE);
     this.probes = backend.reads();
     this.space = space;
     this.deletions = new DeletionCheck(this.backend, space);
     this.hub = hub;
-    this.chance = chance;
+    this.randomIds = randomIds;
     this.fence = Optional.empty();
   }
 
@@ -64,7 +64,7 @@ public final class LocalKv {
     this.space = plain.space;
     this.deletions = plain.deletions;
     this.hub = plain.hub;
-    this.chance = plain.chance;
+    this.randomIds = plain.randomIds;
     this.fence = Optional.of(fence);
   }
 
@@ -170,7 +170,7 @@ public final class LocalKv {
     if (!space.allows(Cost.LEASE_GRANT)) {
       return space.refuse();
     }
-    long id = Math.max(1, chance.getAsLong() & Long.MAX_VALUE);
+    long id = Math.max(1, randomIds.getAsLong() & Long.MAX_VALUE);
     return backend.proposals().submit(new Command.GrantLease(id, ttlSeconds)).thenApply(_ -> id);
   }
 

@@ -30,7 +30,7 @@ public final class SoleMember {
   }
 
   /** Removes all other members, and blocks until the removals are applied. Idempotent. */
-  public void strikeOthers(Store store) throws IOException {
+  public void removeOthers(Store store) throws IOException {
     LOG.atInfo()
         .addKeyValue("cluster-id", Long.toHexString(identity.clusterId()))
         .addKeyValue("local-member-id", Long.toHexString(identity.memberId()))

@@ -33,7 +33,7 @@ public final class DiskWatch {
   private static final long RESUME_BYTES = 2 * Quota.DISK_FREE_BYTES_MIN;
 
   /** The number of measurements for which a server gets to hand over its Leases and the API's virtual address. */
-  static final int HAND_OVER_TURNS = (int) Duration.ofSeconds(4).dividedBy(SpaceMeter.PERIOD);
+  static final int HAND_OVER_MEASUREMENTS = (int) Duration.ofSeconds(4).dividedBy(SpaceMeter.PERIOD);
 
   private final Loop loop;
   private final Replica replica;
@@ -45,7 +45,7 @@ public final class DiskWatch {
   private CompletableFuture<?> pending = CompletableFuture.completedFuture(true);
   private Space space = new Space(0, Long.MAX_VALUE);
   private boolean isShort;
-  private int handOverTurns;
+  private int handOverMeasurementsLeft;
   private boolean isMarked;
   private boolean wasRaised;
   private boolean wasAside;
@@ -90,10 +90,10 @@ public final class DiskWatch {
     boolean nowShort = (isShort || isMarked) ? measured.diskFreeBytes() < RESUME_BYTES : Quota.isDiskShort(measured);
     if (nowShort != isShort) {
       isShort = nowShort;
-      handOverTurns = isShort ? HAND_OVER_TURNS : 0;
+      handOverMeasurementsLeft = isShort ? HAND_OVER_MEASUREMENTS : 0;
       report();
-    } else if (handOverTurns > 0) {
-      handOverTurns = Quota.hasReserve(measured) ? handOverTurns - 1 : 0;
+    } else if (handOverMeasurementsLeft > 0) {
+      handOverMeasurementsLeft = Quota.hasReserve(measured) ? handOverMeasurementsLeft - 1 : 0;
       report();
     }
     boolean isAside = replica.isAside();
@@ -110,7 +110,7 @@ public final class DiskWatch {
   }
 
   private void report() {
-    replica.reportDisk(isShort, isMarked || handOverTurns > 0);
+    replica.reportDisk(isShort, isMarked || handOverMeasurementsLeft > 0);
   }
 
   /** Takes the next step toward the right alarm state. A failed step is repeated at the next measurement. */

@@ -3,6 +3,7 @@ package dev.keelson.api.etcd.takeover;
 import com.google.protobuf.UnknownFieldSet;
 import dev.keelson.api.etcd.bolt.BoltReader;
 import dev.keelson.api.etcd.member.Identity;
+import dev.keelson.api.etcd.member.Publisher;
 import dev.keelson.api.etcd.offline.EtcdWal;
 import dev.keelson.api.etcd.offline.KeyRow;
 import dev.keelson.base.Sha256;
@@ -59,8 +60,8 @@ public final class Takeover {
   public void run(Path path) throws IOException {
     try {
       takeOver(path);
-    } catch (UncheckedIOException hopeless) {
-      throw new IOException(String.valueOf(hopeless.getMessage()), hopeless);
+    } catch (UncheckedIOException permanent) {
+      throw new IOException(String.valueOf(permanent.getMessage()), permanent);
     }
   }
 
@@ -163,10 +164,7 @@ public final class Takeover {
 
   /** Whether this member has been ready before, or joined an existing cluster. Either way, no import is due. */
   private boolean hasServed() {
-    try (var view = store.view()) {
-      return identity.joined() || view.members().stream()
-          .anyMatch(member -> member.id() == identity.memberId() && !member.clientUrls().isEmpty());
-    }
+    return identity.joined() || Publisher.isPublished(store, identity.memberId());
   }
 
   private long compactedTo() {
@@ -230,14 +228,14 @@ public final class Takeover {
         CompletableFuture.anyOf(step.get(), stopped).join();
         completed = true;
       } catch (CompletionException transientFailure) {
-        refuseHopeless(transientFailure.getCause());
+        throwIfPermanent(transientFailure.getCause());
         LOG.info("waiting for the other members: {}", String.valueOf(transientFailure.getMessage()));
       }
     }
     throw new UncheckedIOException(stopped.join().getMessage(), stopped.join());
   }
 
-  private static void refuseHopeless(@Nullable Throwable cause) {
+  private static void throwIfPermanent(@Nullable Throwable cause) {
     if (!(cause instanceof ReplicationException refused)) {
       return;
     }

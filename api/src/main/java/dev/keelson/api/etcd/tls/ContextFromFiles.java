@@ -23,44 +23,44 @@ final class ContextFromFiles {
 
   private final TlsSettings.Pair own;
   private final TlsSettings.Clients rules;
-  private final boolean believesAll;
+  private final boolean trustsAll;
   private final List<Path> files;
-  private final AtomicReference<Made> made;
+  private final AtomicReference<Loaded> loaded;
 
   /**
    * @param stamps the modification time and size of each file
    */
-  private record Made(List<String> stamps, SSLContext context) {}
+  private record Loaded(List<String> stamps, SSLContext context) {}
 
   /**
    * Reads the files for the first time.
    *
-   * @param believesAll accepts every certificate of the other side
+   * @param trustsAll accepts every certificate of the other side
    */
-  ContextFromFiles(TlsSettings.Pair own, TlsSettings.Clients rules, boolean believesAll) throws IOException {
+  ContextFromFiles(TlsSettings.Pair own, TlsSettings.Clients rules, boolean trustsAll) throws IOException {
     this.own = own;
     this.rules = rules;
-    this.believesAll = believesAll;
+    this.trustsAll = trustsAll;
     this.files = Stream.of(own.certificate(), own.key(), rules.authorities(), rules.revoked())
         .filter(name -> !name.isEmpty()).map(Path::of).toList();
-    this.made = new AtomicReference<>(new Made(stamps(), make()));
+    this.loaded = new AtomicReference<>(new Loaded(stamps(), load()));
   }
 
   /** The context from the current files, or the previous context while the files cannot be read. */
   SSLContext now() {
-    Made last = made.get();
+    Loaded last = loaded.get();
     List<String> stamps = stamps();
     if (stamps.equals(last.stamps)) {
       return last.context;
     }
     try {
-      var next = new Made(stamps, make());
-      made.set(next);
+      var next = new Loaded(stamps, load());
+      loaded.set(next);
       LOG.info("reloaded TLS files: {}", files);
       return next.context;
     } catch (IOException unusable) {
       LOG.warn("failed to reload the changed TLS files; still using the previous ones: {}", unusable.getMessage());
-      made.set(new Made(stamps, last.context));
+      loaded.set(new Loaded(stamps, last.context));
       return last.context;
     }
   }
@@ -77,14 +77,14 @@ final class ContextFromFiles {
     return stamps;
   }
 
-  private SSLContext make() throws IOException {
+  private SSLContext load() throws IOException {
     try {
       var key = PemFiles.key(own.key());
       var chain = PemFiles.certificates(own.certificate());
       PemFiles.requirePair(chain.getFirst(), key);
       var context = SSLContext.getInstance("TLS");
       context.init(KeyStores.presenting(key, chain),
-          new TrustManager[] {believesAll ? new AnyCertificate() : clientVerifier()}, null);
+          new TrustManager[] {trustsAll ? new AnyCertificate() : clientVerifier()}, null);
       return context;
     } catch (GeneralSecurityException unfit) {
       throw new IOException(own.certificate() + " and " + own.key() + " cannot be used for TLS: " + unfit.getMessage(),

@@ -72,7 +72,7 @@ public final class PortTls implements TlsEngines, PeerTls {
   @Override
   public SSLEngine engine() {
     var engine = Tls.serving(serving.now());
-    speak(engine);
+    restrict(engine);
     boolean proof = settings.clients().proveThemselves() || !settings.clients().authorities().isEmpty();
     engine.setNeedClientAuth(proof);
     return engine;
@@ -87,7 +87,7 @@ public final class PortTls implements TlsEngines, PeerTls {
   public SSLEngine caller(String host, int port) {
     var engine = calling.now().createSSLEngine(host, port);
     engine.setUseClientMode(true);
-    speak(engine);
+    restrict(engine);
     if (settings.selfSignedYears() == 0) {
       var parameters = engine.getSSLParameters();
       parameters.setEndpointIdentificationAlgorithm("HTTPS");
@@ -96,7 +96,7 @@ public final class PortTls implements TlsEngines, PeerTls {
     return engine;
   }
 
-  private void speak(SSLEngine engine) {
+  private void restrict(SSLEngine engine) {
     engine.setEnabledProtocols(settings.dialect().protocols().toArray(String[]::new));
     if (!settings.dialect().ciphers().isEmpty()) {
       // As in etcd, the TLS 1.3 suites cannot be restricted.

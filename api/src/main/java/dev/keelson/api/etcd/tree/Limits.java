@@ -8,7 +8,7 @@ final class Limits {
   static final Duration SWEEP_PAUSE = Duration.ofMillis(500);
 
   /** The maximum interval between clock checks while a node has a TTL, because the wall clock can jump. */
-  static final Duration CLOCK_LOOK_PAUSE = Duration.ofSeconds(1);
+  static final Duration CLOCK_CHECK_PAUSE = Duration.ofSeconds(1);
 
   /** The number of nodes that one log entry removes. This blocks the applying thread for about 20 ms. */
   static final int SWEPT_NODES_MAX = 2_500;

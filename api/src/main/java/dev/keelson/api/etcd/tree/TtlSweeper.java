@@ -89,11 +89,11 @@ public final class TtlSweeper implements LeadershipListener {
     }
     long untilEndNanos = Math.max(0, nextNanos.get() - clock.unixNanos());
     long untilSweepNanos = sweptNanos + Limits.SWEEP_PAUSE.toNanos() - time.monotonicNanos();
-    long waitNanos = Math.max(untilSweepNanos, Math.min(untilEndNanos, Limits.CLOCK_LOOK_PAUSE.toNanos()));
-    timer = loop.after(Duration.ofNanos(Math.max(0, waitNanos)), this::look);
+    long waitNanos = Math.max(untilSweepNanos, Math.min(untilEndNanos, Limits.CLOCK_CHECK_PAUSE.toNanos()));
+    timer = loop.after(Duration.ofNanos(Math.max(0, waitNanos)), this::check);
   }
 
-  private void look() {
+  private void check() {
     if (nextNanos.get() > clock.unixNanos()) {
       setTimer();
     } else {

@@ -38,9 +38,9 @@ class PasswordsTest {
   @Test
   void one_hash_is_not_proved_by_another_of_the_same_password() {
     var proven = new PasswordCache();
-    proven.add(PasswordCache.proof(new byte[] {1}, "hash"));
-    assertTrue(proven.has(PasswordCache.proof(new byte[] {1}, "hash")));
-    assertFalse(proven.has(PasswordCache.proof(new byte[] {1}, "Hash")));
-    assertFalse(proven.has(PasswordCache.proof(new byte[] {2}, "hash")));
+    proven.add(PasswordCache.cacheKey(new byte[] {1}, "hash"));
+    assertTrue(proven.has(PasswordCache.cacheKey(new byte[] {1}, "hash")));
+    assertFalse(proven.has(PasswordCache.cacheKey(new byte[] {1}, "Hash")));
+    assertFalse(proven.has(PasswordCache.cacheKey(new byte[] {2}, "hash")));
   }
 }

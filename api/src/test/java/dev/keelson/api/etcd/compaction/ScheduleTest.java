@@ -12,10 +12,10 @@ class ScheduleTest {
   /** One revision a second; a schedule is looked at every step, and what it asks for is done at once. */
   private static List<String> play(Schedule schedule, Duration length, boolean leads) {
     List<String> done = new ArrayList<>();
-    Duration now = schedule.looksAtOnce() ? Duration.ZERO : schedule.step();
+    Duration now = schedule.checksAtOnce() ? Duration.ZERO : schedule.step();
     for (; now.compareTo(length) <= 0; now = now.plus(schedule.step())) {
       long nowNanos = now.toNanos();
-      OptionalLong due = schedule.look(nowNanos, now.toSeconds(), leads);
+      OptionalLong due = schedule.check(nowNanos, now.toSeconds(), leads);
       if (due.isPresent()) {
         schedule.compacted(nowNanos, due.getAsLong());
         done.add(now.toMinutes() + "m:" + due.getAsLong());
@@ -51,26 +51,26 @@ class ScheduleTest {
   void what_failed_is_asked_for_again_at_the_next_step() {
     var schedule = new PeriodicSchedule(Duration.ofMinutes(10), 0);
     for (int minute = 0; minute < 11; minute++) {
-      schedule.look(Duration.ofMinutes(minute).toNanos(), 5, true);
+      schedule.check(Duration.ofMinutes(minute).toNanos(), 5, true);
     }
 
-    assertEquals(OptionalLong.of(5), schedule.look(Duration.ofMinutes(11).toNanos(), 6, true));
-    assertEquals(OptionalLong.of(5), schedule.look(Duration.ofMinutes(12).toNanos(), 7, true));
+    assertEquals(OptionalLong.of(5), schedule.check(Duration.ofMinutes(11).toNanos(), 6, true));
+    assertEquals(OptionalLong.of(5), schedule.check(Duration.ofMinutes(12).toNanos(), 7, true));
   }
 
   @Test
   void a_revision_that_was_compacted_is_not_asked_for_again() {
     var schedule = new RevisionSchedule(10);
 
-    assertEquals(OptionalLong.of(90), schedule.look(1, 100, true));
+    assertEquals(OptionalLong.of(90), schedule.check(1, 100, true));
     schedule.compacted(1, 90);
-    assertEquals(OptionalLong.empty(), schedule.look(2, 100, true));
-    assertEquals(OptionalLong.of(91), schedule.look(3, 101, true));
+    assertEquals(OptionalLong.empty(), schedule.check(2, 100, true));
+    assertEquals(OptionalLong.of(91), schedule.check(3, 101, true));
   }
 
   @Test
   void fewer_revisions_than_are_kept_stay() {
-    assertEquals(OptionalLong.empty(), new RevisionSchedule(100).look(1, 100, true));
+    assertEquals(OptionalLong.empty(), new RevisionSchedule(100).check(1, 100, true));
   }
 
   @Test

@@ -88,7 +88,7 @@ class DiskWatchTest {
   void a_member_stays_for_the_hand_over_unless_its_reserve_is_gone() {
     participation = Participation.LEAVING;
     var watch = start();
-    for (int turn = 0; turn < DiskWatch.HAND_OVER_TURNS; turn++) {
+    for (int turn = 0; turn < DiskWatch.HAND_OVER_MEASUREMENTS; turn++) {
       measure(watch, 100);
       assertFalse(mayStepAside);
     }

@@ -28,7 +28,7 @@ final class AuthFiles {
 
   /** Returns false if the file already exists. */
   CompletableFuture<Boolean> create(TreePath path, byte[] json) {
-    return made().thenCompose(_ -> service.submit(
+    return ensureLayout().thenCompose(_ -> service.submit(
         new TreeCommand.Create(path, false, Bytes.wrap(json), service.permanent())))
         .thenApply(reply -> happened(reply, TreeRefusal.Code.NODE_EXIST));
   }
@@ -42,29 +42,30 @@ final class AuthFiles {
 
   /** Returns false if the file does not exist. */
   CompletableFuture<Boolean> delete(TreePath path) {
-    return made().thenCompose(_ -> service.submit(new TreeCommand.Delete(path, false, false, service.nowNanos())))
+    return ensureLayout().thenCompose(_ -> service.submit(
+            new TreeCommand.Delete(path, false, false, service.nowNanos())))
         .thenApply(reply -> happened(reply, TreeRefusal.Code.KEY_NOT_FOUND));
   }
 
   CompletableFuture<Void> setEnabled(boolean on) {
-    return made().thenCompose(_ -> service.submit(new TreeCommand.Update(
+    return ensureLayout().thenCompose(_ -> service.submit(new TreeCommand.Update(
         AuthTree.ENABLED, Bytes.utf8(Boolean.toString(on)), service.permanent())))
         .thenAccept(AuthFiles::happened);
   }
 
   /** Creates missing directories and the "enabled" file in etcd's order, because each advances the index. */
-  private CompletableFuture<Void> made() {
+  private CompletableFuture<Void> ensureLayout() {
     return tree.hasSwitch() ? DONE : directory(AuthTree.HOME)
         .thenCompose(_ -> directory(AuthTree.USERS))
         .thenCompose(_ -> directory(AuthTree.ROLES))
-        .thenCompose(_ -> make(AuthTree.ENABLED, false, Bytes.utf8("false")));
+        .thenCompose(_ -> createIfAbsent(AuthTree.ENABLED, false, Bytes.utf8("false")));
   }
 
   private CompletableFuture<Void> directory(TreePath path) {
-    return make(path, true, Bytes.EMPTY);
+    return createIfAbsent(path, true, Bytes.EMPTY);
   }
 
-  private CompletableFuture<Void> make(TreePath path, boolean dir, Bytes value) {
+  private CompletableFuture<Void> createIfAbsent(TreePath path, boolean dir, Bytes value) {
     return service.submit(new TreeCommand.Create(path, dir, value, service.permanent()))
         .thenAccept(reply -> happened(reply, TreeRefusal.Code.NODE_EXIST));
   }

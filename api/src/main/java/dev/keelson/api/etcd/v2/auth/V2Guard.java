@@ -69,7 +69,7 @@ public final class V2Guard {
 
   /** An operator who has enabled v3 authentication may believe that it protects the v2 keys too. */
   public void warnIfOnlyV3IsProtected() {
-    if (isOpen() && v3.areAsked()) {
+    if (isOpen() && v3.isAuthEnabled()) {
       LOG.warn("authentication is enabled for the v3 API but not for the v2 API: clients without a user can read and"
           + " write /v2/keys; enable v2 users (ETCDCTL_API=2 keelson-etcdctl -u root user add root,"
           + " then auth enable), or start"
@@ -113,7 +113,7 @@ public final class V2Guard {
     if (READS.contains(call.method())) {
       return YES;
     }
-    return v3.areAsked() || isOpen() ? isRootOfV3(call) : isRoot(call);
+    return v3.isAuthEnabled() || isOpen() ? isRootOfV3(call) : isRoot(call);
   }
 
   /** Whether a request to {@code /v2/auth} is allowed. */
@@ -143,6 +143,6 @@ public final class V2Guard {
   }
 
   private CompletableFuture<Boolean> isRootOfV3(HttpCall call) {
-    return v3.areAsked() ? v3.has(CredentialReader.of(call)).exceptionally(_ -> false) : YES;
+    return v3.isAuthEnabled() ? v3.has(CredentialReader.of(call)).exceptionally(_ -> false) : YES;
   }
 }

@@ -50,10 +50,10 @@ public final class KeysPage implements HttpHandler {
     }
     switch (parser.parse(call)) {
       case KeysRequest.Refused(var error) -> answers.refuse(call, error);
-      case KeysRequest.Sound sound when needsLeader(sound) ? catchUp.isCurrent() : catchUp.hasData() ->
-          admit(call, sound);
-      case KeysRequest.Sound sound -> {
-        var _ = catchUp.confirm().thenRun(() -> admit(call, sound)).exceptionally(failure -> {
+      case KeysRequest.Valid valid when needsLeader(valid) ? catchUp.isCurrent() : catchUp.hasData() ->
+          admit(call, valid);
+      case KeysRequest.Valid valid -> {
+        var _ = catchUp.confirm().thenRun(() -> admit(call, valid)).exceptionally(failure -> {
           answers.refuse(call, KeysError.of(KeysError.Kind.RAFT_INTERNAL, words(failure)));
           return null;
         });
@@ -61,11 +61,11 @@ public final class KeysPage implements HttpHandler {
     }
   }
 
-  private static boolean needsLeader(KeysRequest.Sound request) {
+  private static boolean needsLeader(KeysRequest.Valid request) {
     return request instanceof KeysRequest.Write || (request instanceof KeysRequest.Read read && read.quorum());
   }
 
-  private void admit(HttpCall call, KeysRequest.Sound request) {
+  private void admit(HttpCall call, KeysRequest.Valid request) {
     BooleanSupplier outdated = request instanceof KeysRequest.Watch ? catchUp.outdated(guard::version) : () -> false;
     tree.gotten(guard.hasSwitch()); // etcd reads the auth flag here, which counts in its statistics
     if (guard.isOpen()) {
@@ -82,7 +82,7 @@ public final class KeysPage implements HttpHandler {
     });
   }
 
-  private void ask(HttpCall call, KeysRequest.Sound request, BooleanSupplier outdated) {
+  private void ask(HttpCall call, KeysRequest.Valid request, BooleanSupplier outdated) {
     switch (request) {
       case KeysRequest.Read read -> read(call, read);
       case KeysRequest.Write(var command, _, var silent) -> answer(call, tree.submit(command), silent);
