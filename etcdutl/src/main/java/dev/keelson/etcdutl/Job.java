@@ -25,12 +25,12 @@ record Job(Arguments arguments, Terminal terminal, boolean forEtcdctl) {
     return words.getFirst();
   }
 
-  /** How long to wait for the lock on etcd's database. etcdctl has no flag for it, and does not wait. */
+  /** Returns how long to wait for the lock on etcd's database. etcdctl has no flag for it, and does not wait. */
   Duration lockTimeout() {
     return forEtcdctl ? Duration.ofNanos(1) : arguments.duration("timeout");
   }
 
-  /** The value of a flag, unless it is empty. */
+  /** Returns the value of a flag, unless it is empty. */
   Optional<Path> path(String flag) {
     return Optional.of(arguments.text(flag)).filter(text -> !text.isEmpty()).map(Path::of);
   }

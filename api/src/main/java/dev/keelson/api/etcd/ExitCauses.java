@@ -16,9 +16,7 @@ final class ExitCauses implements FaultHandler, LeadershipListener {
 
   private final CompletableFuture<Ending> first = new CompletableFuture<>();
 
-  /** The reason for the exit. */
   sealed interface Ending {
-    /** A fatal error. */
     record Fault(String what, Throwable cause) implements Ending {
       String sentence() {
         return what + ": " + cause.getMessage();

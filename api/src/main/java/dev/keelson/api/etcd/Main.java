@@ -75,7 +75,7 @@ public final class Main {
     return shown;
   }
 
-  /** The four lines that etcd prints; tools read the first one. */
+  /** Returns the four lines that etcd prints; tools read the first one. */
   private static String version() {
     return """
         etcd Version: %s

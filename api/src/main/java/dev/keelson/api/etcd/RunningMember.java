@@ -112,22 +112,18 @@ public final class RunningMember implements AutoCloseable {
     return places.stream().map(TcpAddress::url).toList();
   }
 
-  /** The store, for other code in this process. */
   public LocalKv kv() {
     return server.kv();
   }
 
-  /** The list of members, for other code in this process. */
   public LocalMembers members() {
     return server.members();
   }
 
-  /** The state of this member and the others. */
   public MemberReports reports() {
     return server.reports();
   }
 
-  /** The data format of the cluster. */
   public ClusterFormat format() {
     return server.format();
   }
@@ -137,7 +133,7 @@ public final class RunningMember implements AutoCloseable {
     return server.routes();
   }
 
-  /** The page {@code /metrics}, for a program that serves it on a port of its own. Needs no quorum. */
+  /** Returns the page {@code /metrics}, for a program that serves it on a port of its own. Needs no quorum. */
   public CompletableFuture<byte[]> metrics() {
     return server.operations().metrics();
   }

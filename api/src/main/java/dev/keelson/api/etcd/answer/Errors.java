@@ -63,7 +63,7 @@ public final class Errors {
     };
   }
 
-  /** The gRPC status for a failed call; unexpected exceptions are INTERNAL with their own message. */
+  /** Returns the gRPC status for a failed call; unexpected exceptions are INTERNAL with their own message. */
   public static Status status(Throwable failure) {
     return switch (failure) {
       case ReplicationException transientFailure -> of(transientFailure.kind()).status();

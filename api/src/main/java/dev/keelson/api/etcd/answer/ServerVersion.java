@@ -9,7 +9,7 @@ public final class ServerVersion {
 
   private ServerVersion() {}
 
-  /** The storage version, as {@code X.Y.0}. */
+  /** Returns the storage version, as {@code X.Y.0}. */
   public static String storage(boolean downgrading) {
     return (downgrading ? PREVIOUS_MINOR : MINOR) + ".0";
   }

@@ -37,11 +37,7 @@ public final class Auth implements AutoCloseable {
     this.logins = logins;
   }
 
-  /**
-   * Creates the parts and connects them.
-   *
-   * @throws IOException if a token key cannot be read
-   */
+  /** Throws if a token key cannot be read. */
   public static Auth open(
       AuthSettings settings, Reservation reservation, Accounts accounts, Backend backend, StaleCalls stale,
       WallTime time) throws IOException {
@@ -77,7 +73,7 @@ public final class Auth implements AutoCloseable {
     return service;
   }
 
-  /** The check that must run before all services, including this one. */
+  /** Returns the check that must run before all services, including this one. */
   public AuthInterceptor interceptor() {
     return interceptor;
   }

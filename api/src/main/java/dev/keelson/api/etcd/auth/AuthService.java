@@ -75,7 +75,7 @@ final class AuthService {
         AuthenticateResponse.newBuilder().setHeader(header()).setToken(tokens.issue(accounts.now(), user)).build());
   }
 
-  /** The user with that name and password; fails with etcd's error if there is none. */
+  /** Returns the user with that name and password; fails with etcd's error if there is none. */
   CompletableFuture<User> verify(AuthenticateRequest request) {
     return readState(state -> user(state, request)).thenCompose(user -> passwords
         .fits(request.getPassword(), user.passwordHash())

@@ -22,12 +22,12 @@ public final class Logins {
     this.service = service;
   }
 
-  /** Users and roles as this member has applied them. */
+  /** Returns users and roles as this member has applied them. */
   public AuthState state() {
     return accounts.now();
   }
 
-  /** The user with that name and password; fails with etcd's error if there is none. */
+  /** Returns the user with that name and password; fails with etcd's error if there is none. */
   public CompletableFuture<User> verify(String name, String password) {
     return service.verify(AuthenticateRequest.newBuilder().setName(name).setPassword(password).build());
   }

@@ -19,7 +19,6 @@ final class PasswordCache {
 
   private final AtomicReferenceArray<byte @Nullable []> slots = new AtomicReferenceArray<>(SLOTS);
 
-  /** The cache key for this password and hash. */
   static byte[] cacheKey(byte[] password, String hash) {
     var digest = Sha256.newDigest();
     digest.update(hash.getBytes(StandardCharsets.UTF_8)); // hashes have a fixed length, so no separator is needed

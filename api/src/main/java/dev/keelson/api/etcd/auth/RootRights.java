@@ -42,7 +42,7 @@ public final class RootRights {
     };
   }
 
-  /** The user of a certificate, if certificates are used for authentication. */
+  /** Returns the user of a certificate, if certificates are used for authentication. */
   public Optional<String> named(X509Certificate certificate) {
     return identification.caller(new Credentials.Certificate(certificate)) instanceof Caller.Named(String user)
         ? Optional.of(user)

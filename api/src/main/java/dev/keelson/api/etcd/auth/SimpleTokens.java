@@ -27,7 +27,7 @@ final class SimpleTokens implements Tokens {
   private static final Base64.Encoder ENCODER = Base64.getUrlEncoder().withoutPadding();
   private static final long SECOND_NANOS = 1_000_000_000L;
 
-  /** More than the expected number of active clients; above it, expired tokens are evicted. */
+  /** The cache size at which expired tokens are evicted. It exceeds the expected number of active clients. */
   private static final int SEEN_MAX = 10_000;
 
   private final Duration idleMax;

@@ -63,13 +63,13 @@ public final class StoreState implements Closeable {
     return clusterId;
   }
 
-  /** Empty if the member has never been ready. */
+  /** Returns empty if the member has never been ready. */
   public Optional<String> memberName() {
     return view.members().stream().filter(member -> member.id() == memberId && !member.clientUrls().isEmpty())
         .map(Member::name).findFirst();
   }
 
-  /** The value of a key, as it is stored. */
+  /** Returns the value of a key, as it is stored. */
   public Optional<byte[]> value(String key) {
     return view.range(RangeQuery.all(KeyRange.single(Bytes.utf8(key))), Long.MAX_VALUE)
         instanceof RangeAnswer.Held(var result)

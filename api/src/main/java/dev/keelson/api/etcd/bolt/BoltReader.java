@@ -41,14 +41,13 @@ public final class BoltReader implements AutoCloseable {
     }
   }
 
-  /** The names of all buckets, in order. */
   public List<String> buckets() throws IOException {
     List<String> names = new ArrayList<>();
     walk(page(meta.rootPage()), (_, name, _) -> names.add(new String(name.array(), StandardCharsets.UTF_8)));
     return names;
   }
 
-  /** The length of the database within the file; in a snapshot, a checksum follows it. */
+  /** Returns the length of the database within the file; in a snapshot, a checksum follows it. */
   public long sizeBytes() {
     return meta.pageCount() * meta.pageBytes();
   }

@@ -60,7 +60,7 @@ record KeyTree(View view, List<KeyRange> readable, KeyQuery query) {
     return error.status().withDescription(error.text() + "; " + remedy).asRuntimeException();
   }
 
-  /** The first readable key with the prefix that is not before {@code from}. */
+  /** Returns the first readable key with the prefix that is not before {@code from}. */
   private Optional<KeyValue> firstFrom(Bytes from) {
     Optional<Bytes> end = endOf(query.prefix());
     return readable.stream()
@@ -77,7 +77,7 @@ record KeyTree(View view, List<KeyRange> readable, KeyQuery query) {
     return Optional.empty();
   }
 
-  /** The first key after all those with the prefix; empty if there is none. */
+  /** Returns the first key after all those with the prefix; empty if there is none. */
   private static Optional<Bytes> endOf(Bytes prefix) {
     for (int last = prefix.size() - 1; last >= 0; last--) {
       if (prefix.array()[last] != (byte) 0xff) {

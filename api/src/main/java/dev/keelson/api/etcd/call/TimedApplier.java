@@ -33,7 +33,7 @@ public final class TimedApplier implements Applier {
     return commits;
   }
 
-  /** Entries that took longer than {@link Limits#APPLY_EXPECTED_MAX}. */
+  /** Returns the number of entries that took longer than {@link Limits#APPLY_EXPECTED_MAX}. */
   public long slow() {
     return slow.get();
   }

@@ -150,7 +150,7 @@ public final class MemberChannels extends Channel implements AutoCloseable {
     }
   }
 
-  /** The description of a status, with its cause: for a failed connection, gRPC only says "io exception". */
+  /** Returns the description of a status, with its cause: for a failed connection, gRPC only says "io exception". */
   public static String reason(Status status) {
     Throwable cause = status.getCause();
     return cause == null ? String.valueOf(status.getDescription()) : status.getDescription() + ": " + Causes.of(cause);

@@ -43,7 +43,7 @@ public final class ClusterFormat {
     this.query = query;
   }
 
-  /** The format in use, as this member has applied it. */
+  /** Returns the format in use, as this member has applied it. */
   public int inUse() {
     return backend.store().format();
   }

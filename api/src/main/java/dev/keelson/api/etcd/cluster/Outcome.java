@@ -12,7 +12,7 @@ public sealed interface Outcome {
       members = List.copyOf(members);
     }
 
-    /** The member that was added or changed. */
+    /** Returns the member that was added or changed. */
     public Member member() {
       return members.stream().filter(member -> member.id() == id).findFirst().orElseThrow();
     }

@@ -5,7 +5,7 @@ import java.util.OptionalLong;
 
 /** Decides when to compact, and to which revision. Time and revisions are parameters. */
 sealed interface Schedule permits PeriodicSchedule, RevisionSchedule {
-  /** How often {@link #check} is to be called. */
+  /** Returns how often {@link #check} is to be called. */
   Duration step();
 
   /** Whether the first check is immediate, to take the first sample, rather than after one step. */

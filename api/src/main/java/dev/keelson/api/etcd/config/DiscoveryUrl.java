@@ -7,11 +7,7 @@ import java.net.URISyntaxException;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * The settings of v2 discovery, in which the members of a new cluster register in a v2 directory of another etcd.
- *
- * @param url the directory's URL, which is also the cluster token
- */
+/** The settings of v2 discovery. {@code url} is a v2 directory in another etcd, and also the cluster token. */
 public record DiscoveryUrl(URI url, Proxy proxy) {
   private static final int HTTP_PORT = 80;
 

@@ -10,7 +10,7 @@ final class Environment {
 
   private Environment() {}
 
-  /** The flags given by variables; an empty one counts as absent, as in etcd. */
+  /** Returns the flags given by variables; an empty one counts as absent, as in etcd. */
   static GivenFlags read(Map<String, String> variables) {
     Map<String, String> values = new LinkedHashMap<>();
     for (Flag flag : Flags.ALL) {

@@ -251,7 +251,7 @@ final class Flags {
 
   private Flags() {}
 
-  /** The flag of that name, in either spelling. */
+  /** Returns the flag of that name, in either spelling. */
   static Optional<Flag> named(String name) {
     return Optional.ofNullable(BY_NAME.get(normalized(name)));
   }

@@ -3,11 +3,7 @@ package dev.keelson.api.etcd.config;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/**
- * The flags that were set, as text, by name.
- *
- * @param source where they were set
- */
+/** The flags that were set, as text by name, and where they were set. */
 record GivenFlags(Map<String, String> values, Source source) {
   /** The origin of values, which determines how an error names a flag, and the exit code. */
   enum Source {

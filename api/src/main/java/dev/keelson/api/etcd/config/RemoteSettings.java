@@ -32,11 +32,7 @@ public record RemoteSettings(
     endpoints = List.copyOf(endpoints);
   }
 
-  /**
-   * Parses URLs, or addresses without a scheme.
-   *
-   * @param secure whether an address without a scheme means TLS
-   */
+  /** Parses URLs, or addresses without a scheme, which use TLS if {@code secure}. */
   public static List<URI> endpoints(String flag, List<String> texts, boolean secure) throws ConfigException {
     var urls = new ArrayList<URI>();
     for (String text : texts) {
@@ -50,7 +46,7 @@ public record RemoteSettings(
     return urls;
   }
 
-  /** Empty unless it is {@code http://HOST:PORT} or {@code https://HOST:PORT}. */
+  /** Returns empty unless it is {@code http://HOST:PORT} or {@code https://HOST:PORT}. */
   public static Optional<URI> url(String text) {
     try {
       return Optional.of(new URI(text)).filter(url -> text.matches("https?://[^/?#@]+/?")

@@ -7,7 +7,6 @@ import java.util.Optional;
 
 /** How much history auto-compaction keeps ({@code --auto-compaction-mode}, {@code --auto-compaction-retention}). */
 public sealed interface Retention {
-  /** Keeps all history. */
   record All() implements Retention {}
 
   /** Keeps the history that is younger than a duration. */

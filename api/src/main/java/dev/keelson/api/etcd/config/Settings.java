@@ -40,13 +40,10 @@ public record Settings(
 
   /** What the command line asks for. */
   public sealed interface Request {
-    /** Start a server. */
     record Start(Settings settings) implements Request {}
 
-    /** Print {@code --help}. */
     record Help(String text) implements Request {}
 
-    /** Print {@code --version}. */
     record Version() implements Request {}
   }
 

@@ -17,7 +17,7 @@ final class Urls {
 
   private Urls() {}
 
-  /** The URLs to publish, sorted as in etcd. */
+  /** Returns the URLs to publish, sorted as in etcd. */
   static List<String> advertised(Values values, String name) throws ConfigException {
     List<String> urls = values.list(name);
     if (urls.isEmpty()) {

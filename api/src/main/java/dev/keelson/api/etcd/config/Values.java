@@ -72,7 +72,6 @@ final class Values {
     return value.isPositive() ? value : GoDuration.find(flag(name).initial()).orElseThrow();
   }
 
-  /** The value, which must be one of the given words. */
   String choice(String name, List<String> words) throws ConfigException {
     String value = text(name);
     if (!words.contains(value)) {
@@ -81,7 +80,6 @@ final class Values {
     return value;
   }
 
-  /** The error for an invalid value, with the flag, the value and the remedy. */
   ConfigException wrong(String name, String remedy) {
     return new ConfigException(source.exitCode(),
         "invalid value \"" + text(name) + "\" for " + source.nameOf(flag(name)) + ": " + remedy

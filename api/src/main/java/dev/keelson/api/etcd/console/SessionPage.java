@@ -22,7 +22,7 @@ record SessionPage(Auth auth, Sessions sessions) {
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final int BODY_BYTES_MAX = 16 << 10;
 
-  /** The user of the session, or else of the client certificate; "" while authentication is disabled. */
+  /** Returns the user of the session, or else of the client certificate; "" while authentication is disabled. */
   Optional<String> user(HttpCall call) {
     AuthState state = auth.logins().state();
     return state.enabled() ? sessionUser(call).or(() -> certificateUser(call, state)) : Optional.of("");

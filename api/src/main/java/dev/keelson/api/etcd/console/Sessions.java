@@ -56,7 +56,7 @@ final class Sessions {
     return id;
   }
 
-  /** The name of a session's user; empty if the session has ended, or was opened with another page key. */
+  /** Returns the name of a session's user; empty if the session has ended, or was opened with another page key. */
   synchronized Optional<String> user(String id, Predicate<String> isPageKey, AuthState state) {
     return Optional.ofNullable(byId.get(id)).filter(session -> !isExpired(session))
         .filter(session -> isPageKey.test(session.pageKey()))

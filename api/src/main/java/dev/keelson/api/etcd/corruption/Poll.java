@@ -17,7 +17,7 @@ final class Poll {
   private final CompletableFuture<Result> result = new CompletableFuture<>();
   private int awaited;
 
-  /** @param evidence the samples, for the log */
+  /** The verdict, with the samples as {@code evidence} for the log. */
   record Result(Verdict verdict, long compactedTo, String evidence) {}
 
   Poll(HashSample own, boolean isVoter, int otherVoters) {

@@ -16,7 +16,7 @@ public final class ErrorBody {
         .closeObject().bytes();
   }
 
-  /** The last line of a stream. */
+  /** Returns the last line of a stream. */
   static byte[] last(Status status) {
     return new Json().openObject().name("error").openObject()
         .name("grpc_code").number(status.getCode().value())

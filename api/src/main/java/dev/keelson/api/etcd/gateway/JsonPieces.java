@@ -69,7 +69,6 @@ final class JsonPieces {
     }
   }
 
-  /** The end offset of the last complete field. */
   private static int wholeFields(byte[] bytes) {
     int end = 0;
     for (int next = 0; next != INCOMPLETE; next = fieldEnd(bytes, end)) {

@@ -24,7 +24,7 @@ final class Upstream {
 
   private Upstream() {}
 
-  /** A copy of the headers that members interpret. */
+  /** Returns a copy of the headers that members interpret. */
   static Metadata headers(Metadata ofClient) {
     var headers = new Metadata();
     headers.merge(ofClient, Set.copyOf(FORWARDED));
@@ -38,7 +38,7 @@ final class Upstream {
         .collect(Collectors.joining("\n"));
   }
 
-  /** A unary call, with the deadline and the cancellation of the current gRPC context. */
+  /** Makes a unary call, with the deadline and the cancellation of the current gRPC context. */
   static <Q, A> CompletableFuture<A> call(Channel members, MethodDescriptor<Q, A> method, Metadata headers, Q request) {
     return call(members, method, headers, request, CallOptions.DEFAULT);
   }

@@ -36,7 +36,7 @@ final class RangeChunks {
     this.rest = query.range();
   }
 
-  /** The next chunk. Only the last one has a header, {@code more} and {@code count}. May block on the disk. */
+  /** Returns the next chunk. Only the last one has a header, {@code more} and {@code count}. May block on the disk. */
   RangeResponse next() {
     try (View view = store.view()) {
       if (startRevision == 0) {

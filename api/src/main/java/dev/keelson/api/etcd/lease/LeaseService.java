@@ -22,11 +22,7 @@ import java.util.function.LongSupplier;
 public final class LeaseService {
   private LeaseService() {}
 
-  /**
-   * Creates the service.
-   *
-   * @param randomIds a thread-safe source of random lease IDs
-   */
+  /** Creates the service. {@code randomIds} must be thread-safe. */
   public static ServerServiceDefinition define(
       Backend backend, SpaceGuard space, LeaderLoss leaderLoss, LeaseSettings settings, LeaseKeeper keeper,
       LongSupplier randomIds, RenewalCheck renewals) {

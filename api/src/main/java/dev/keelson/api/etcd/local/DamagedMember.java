@@ -46,27 +46,27 @@ public record DamagedMember(Path dataDirectory, String logDirectory) {
         + " has no member/identity file; restore the file, or replace this member"));
   }
 
-  /** The peer URLs that the other members had when this one was created. */
+  /** Returns the peer URLs that the other members had when this one was created. */
   public List<String> initialPeers() throws DirectoryException {
     var identity = identity();
     return identity.members().stream().filter(member -> member.id() != identity.memberId())
         .flatMap(member -> member.peerUrls().stream()).toList();
   }
 
-  /** The directories with the files of replaced members, the oldest first. */
+  /** Returns the directories with the files of replaced members, the oldest first. */
   public List<Path> copies() throws IOException {
     try (var entries = Files.list(unlocked().path())) {
       return entries.filter(entry -> entry.getFileName().toString().startsWith(COPY_PREFIX)).sorted().toList();
     }
   }
 
-  /** A name that none of the {@link #copies} has. */
+  /** Returns a name that none of the {@link #copies} has. */
   public String nextCopy(Instant now) {
     var name = COPY_PREFIX + STAMP.format(now);
     return Files.exists(unlocked().path().resolve(name)) ? nextCopy(now.plusSeconds(1)) : name;
   }
 
-  /** The disk space that would remain after creating a second store of the same size. */
+  /** Returns the disk space that would remain after creating a second store of the same size. */
   public long spareBytes() throws IOException {
     long free = Files.getFileStore(unlocked().path()).getUsableSpace();
     if (Files.notExists(unlocked().store())) {

@@ -2,17 +2,9 @@ package dev.keelson.api.etcd.local;
 
 import java.util.List;
 
-/**
- * An event of a {@link LocalWatch}.
- *
- * <p>After {@link Compacted} or {@link Closed} nothing follows.
- */
+/** An event of a {@link LocalWatch}. Nothing follows {@link Compacted} or {@link Closed}. */
 public sealed interface LocalChange {
-  /**
-   * Events of whole revisions, in order.
-   *
-   * @param revision everything up to it has been delivered
-   */
+  /** Events of whole revisions, in order. Everything up to {@code revision} has been delivered. */
   record Events(long revision, List<LocalEvent> events) implements LocalChange {
     public Events {
       events = List.copyOf(events);
@@ -27,10 +19,6 @@ public sealed interface LocalChange {
 
   record Closed() implements LocalChange {}
 
-  /**
-   * A key was put or deleted.
-   *
-   * @param row the new version; a deletion has only the key and the revision
-   */
+  /** A key was put or deleted. The row of a deletion has only the key and the revision. */
   record LocalEvent(boolean deletion, LocalRow row) {}
 }

@@ -77,7 +77,9 @@ public final class LocalKv {
     return new Compare(key, Compare.Target.MOD, Compare.Relation.EQUAL, revision, Bytes.EMPTY);
   }
 
-  /** The whole state, for a backup. Unlike the other methods, this one waits for a majority, for a limited time. */
+  /**
+   * Returns the whole state, for a backup. Unlike the other methods, this one waits for a majority, for a limited time.
+   */
   public StoreState state() throws IOException, InterruptedException {
     return StoreState.of(backend);
   }
@@ -104,7 +106,7 @@ public final class LocalKv {
     return backend.reads().linearizable(() -> read(query));
   }
 
-  /** How many keys there are between {@code from} and {@code to}, without reading them. */
+  /** Returns how many keys there are between {@code from} and {@code to}, without reading them. */
   public CompletableFuture<Long> count(byte[] from, byte[] to) {
     backend.work().ranged();
     RangeQuery all = RangeQuery.all(range(from, to));
@@ -160,7 +162,7 @@ public final class LocalKv {
     return space.isDiskShort();
   }
 
-  /** The quota in bytes; negative if there is none. */
+  /** Returns the quota in bytes; negative if there is none. */
   public long quotaBytes() {
     return space.quotaBytes();
   }
@@ -187,11 +189,7 @@ public final class LocalKv {
     return backend.proposals().submit(new Command.Compact(revision)).thenAccept(_ -> {});
   }
 
-  /**
-   * Watches every change between {@code from} and {@code to}.
-   *
-   * @param startRevision the first revision to deliver
-   */
+  /** Watches the changes between {@code from} and {@code to}, beginning with {@code startRevision}. */
   public LocalWatch watch(byte[] from, byte[] to, long startRevision) {
     var watch = new LocalWatch(hub);
     hub.watch(watch.sink(), 0, new WatchRequest(range(from, to), startRevision, false, true, true, false));

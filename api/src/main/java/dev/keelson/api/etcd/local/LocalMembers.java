@@ -40,7 +40,7 @@ public final class LocalMembers {
     return backend.headers().clusterId();
   }
 
-  /** The members, linearizably. */
+  /** Returns the members, linearizably. */
   public CompletableFuture<List<LocalMember>> list() {
     return backend.reads().confirmed().thenCompose(_ -> listLocally());
   }

@@ -23,7 +23,7 @@ public final class LocalWatch implements AutoCloseable {
     return inbox;
   }
 
-  /** The next change, or empty after {@code timeout}. */
+  /** Returns the next change, or empty after {@code timeout}. */
   public Optional<LocalChange> next(Duration timeout) throws InterruptedException {
     LocalChange change = inbox.arrived.poll(timeout.toNanos(), TimeUnit.NANOSECONDS);
     if (inbox.foundSpace()) {

@@ -85,7 +85,7 @@ public final class MemberReports {
     return new PeerPages.Page("200 OK", Map.of("Content-Type", "application/json"), Bytes.utf8(json));
   }
 
-  /** The damage that this member has found in its store. */
+  /** Returns the damage that this member has found in its store. */
   public Optional<String> damage() {
     return Optional.ofNullable(source).flatMap(known -> known.store.damage());
   }
@@ -100,7 +100,7 @@ public final class MemberReports {
     return !report.path("leader").asText().isEmpty() && !report.path(ASIDE).asBoolean() && !report.has(DAMAGE);
   }
 
-  /** This member's report. Ids are hexadecimal; a leader adds the last log index of each other member. */
+  /** Returns this member's report. Ids are hexadecimal; a leader adds the last log index of each other member. */
   public ObjectNode own() {
     var report = JSON.createObjectNode().put(NEWEST_FORMAT, DataFormat.NEWEST);
     var known = source;
@@ -131,7 +131,7 @@ public final class MemberReports {
     return fetch(member.peerUrls(), timeout);
   }
 
-  /** The newest data format that another member reads; the first if it reports none. Blocks. */
+  /** Returns the newest data format that another member reads; the first if it reports none. Blocks. */
   public int newestFormat(Member member) throws IOException {
     return fetch(member.peerUrls(), FORMAT_ANSWER_MAX).path(NEWEST_FORMAT).asInt(DataFormat.FIRST);
   }

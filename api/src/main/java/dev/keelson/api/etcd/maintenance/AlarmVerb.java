@@ -51,7 +51,7 @@ final class AlarmVerb implements Verb<AlarmRequest, AlarmResponse> {
     };
   }
 
-  /** Alarms of one kind; NONE asks for all. */
+  /** Returns alarms of one kind; NONE asks for all. */
   private AlarmResponse list(Alarm.Kind kind) {
     try (View view = store.view()) {
       List<Alarm> wanted = view.alarms().stream()

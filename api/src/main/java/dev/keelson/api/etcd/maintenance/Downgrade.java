@@ -37,7 +37,9 @@ record Downgrade(Backend backend, ClusterVersion version) implements Verb<Downgr
     };
   }
 
-  /** The cluster version, if the downgrade is possible. Unlike in etcd, it is also possible during an upgrade. */
+  /**
+   * Returns the cluster version, if the downgrade is possible. Unlike in etcd, it is also possible during an upgrade.
+   */
   private CompletableFuture<String> validate(String target) {
     var parts = VERSION.matcher(target);
     if (!parts.matches()) {

@@ -85,12 +85,12 @@ public record Bootstrap(String ownName, List<String> ownPeerUrls, Map<String, Li
     return new Identity(MemberIds.cluster(members), MemberIds.member(listed, token), members, false);
   }
 
-  /** This member as a single-member cluster. */
+  /** Returns this member as a single-member cluster. */
   public Bootstrap alone() {
     return new Bootstrap(ownName, ownPeerUrls, Map.of(ownName, ownPeerUrls), token);
   }
 
-  /** The URLs of other members that can be queried about an existing cluster. */
+  /** Returns the URLs of other members that can be queried about an existing cluster. */
   public List<String> otherPeerUrls() throws DirectoryException {
     List<String> own = ownListed();
     return peerUrls.values().stream().flatMap(List::stream).filter(url -> !own.contains(url)).sorted().toList();

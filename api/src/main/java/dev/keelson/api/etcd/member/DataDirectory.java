@@ -75,7 +75,7 @@ public final class DataDirectory implements AutoCloseable {
         + " is in use by another process; stop that process or choose another --data-dir");
   }
 
-  /** The identity of this member; empty if the directory is new. */
+  /** Returns the identity of this member; empty if the directory is new. */
   public Optional<Identity> identity() throws DirectoryException {
     try {
       Optional<Identity> known = identityFile.read();
@@ -94,7 +94,7 @@ public final class DataDirectory implements AutoCloseable {
     }
   }
 
-  /** The database that etcd left here. It is never written. */
+  /** Returns the database that etcd left here. It is never written. */
   public Optional<Path> etcdDatabase() {
     return Optional.of(member.resolve("snap").resolve("db")).filter(Files::exists);
   }
@@ -147,7 +147,7 @@ public final class DataDirectory implements AutoCloseable {
     return member.resolve("log");
   }
 
-  /** The directory for checkpoints in transfer: next to the store, even if the log is elsewhere. */
+  /** Returns the directory for checkpoints in transfer: next to the store, even if the log is elsewhere. */
   public Path checkpoints() {
     return member.resolve("checkpoints");
   }

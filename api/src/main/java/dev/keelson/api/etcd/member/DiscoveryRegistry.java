@@ -37,7 +37,7 @@ interface DiscoveryRegistry {
     }
   }
 
-  /** Where the keys are, for messages. */
+  /** Returns where the keys are, for messages. */
   String location();
 
   /** Returns the word for a cluster's identifier in messages: {@code URL} or {@code token}. */

@@ -12,13 +12,13 @@ import java.util.List;
 public final class MemberIds {
   private MemberIds() {}
 
-  /** The first eight bytes of SHA-1 over the sorted peer URLs and the cluster's token. */
+  /** Returns the first eight bytes of SHA-1 over the sorted peer URLs and the cluster's token. */
   public static long member(List<String> peerUrls, String token) {
     String text = String.join("", peerUrls.stream().sorted().toList()) + token;
     return firstEight(text.getBytes(StandardCharsets.UTF_8));
   }
 
-  /** The first eight bytes of SHA-1 over the members' ids in ascending order. */
+  /** Returns the first eight bytes of SHA-1 over the members' ids in ascending order. */
   public static long cluster(Collection<Member> members) {
     var ids = ByteBuffer.allocate(members.size() * Long.BYTES);
     members.stream().map(Member::id).sorted(Long::compareUnsigned).forEach(ids::putLong);

@@ -17,7 +17,7 @@ public final class WatchMetrics {
   private final Timings control = Timings.ofDisk();
   private final Timings progress = Timings.ofDisk();
 
-  /** The value to pass as {@code start}. */
+  /** Returns the value to pass as {@code start}. */
   public long now() {
     return time.monotonicNanos();
   }

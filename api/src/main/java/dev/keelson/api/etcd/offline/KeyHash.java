@@ -18,7 +18,7 @@ import java.util.zip.CRC32C;
  * @param compactedTo -1 when nothing was ever compacted
  */
 public record KeyHash(int hash, long revision, long compactedTo) {
-  /** The hash of an etcd database as etcd computes it; revision 0 means the newest. */
+  /** Returns the hash of an etcd database as etcd computes it; revision 0 means the newest. */
   public static KeyHash of(Path file, long wanted) throws IOException {
     try (BoltReader database = BoltReader.open(file)) {
       long compactedTo = compactedTo(database);

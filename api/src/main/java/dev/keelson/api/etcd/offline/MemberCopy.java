@@ -25,7 +25,7 @@ public record MemberCopy(Path dataDirectory, Optional<Path> log) {
   /** The mark of a running member is unreadable only for the nanoseconds in which it changes. */
   private static final int MARK_TRIES_MAX = 100;
 
-  /** The disk space that {@link #open} needs. */
+  /** Returns the disk space that {@link #open} needs. */
   public long bytes() {
     var member = DataDirectory.unlocked(dataDirectory);
     return bytes(member.store().toFile()) + bytes(log.orElse(member.log()).toFile());

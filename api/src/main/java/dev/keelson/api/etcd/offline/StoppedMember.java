@@ -55,7 +55,7 @@ public record StoppedMember(Path dataDirectory) {
   }
 
   /**
-   * The hash of the keys, with everything that the member has applied or acknowledged.
+   * Returns the hash of the keys, with everything that the member has applied or acknowledged.
    *
    * @param revision 0 means the newest
    * @param log the member's {@code --wal-dir}
@@ -78,7 +78,9 @@ public record StoppedMember(Path dataDirectory) {
     }
   }
 
-  /** The storage version of etcd's files, as {@code X.Y}. It is recorded since 3.6; files of 3.5 record a term. */
+  /**
+   * Returns the storage version of etcd's files, as {@code X.Y}. It is recorded since 3.6; files of 3.5 record a term.
+   */
   public String storageVersion() throws IOException {
     String[] found = {""};
     try (BoltReader database = BoltReader.open(database())) {

@@ -60,14 +60,12 @@ public record Successor(Path dataDirectory) {
     }
   }
 
-  /** The ids of the members in the state. */
   public List<Long> members() throws IOException {
     try (var store = open(); var view = store.view()) {
       return view.members().stream().map(Member::id).toList();
     }
   }
 
-  /** The current value of a key. */
   public Optional<byte[]> get(String key) throws IOException {
     try (var store = open(); var view = store.view()) {
       var answer = view.range(RangeQuery.all(KeyRange.single(Bytes.utf8(key))), Long.MAX_VALUE);

@@ -81,7 +81,7 @@ public final class Operations {
         checks, health, registry, backend, version, apis, web);
   }
 
-  /** The page {@code /metrics}. */
+  /** Returns the page {@code /metrics}. */
   public CompletableFuture<byte[]> metrics() {
     return checks.page(registry);
   }

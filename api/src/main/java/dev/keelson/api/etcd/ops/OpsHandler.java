@@ -25,7 +25,7 @@ final class OpsHandler implements HttpHandler {
     this.apis = apis;
   }
 
-  /** All pages of a client URL. */
+  /** Returns all pages of a client URL. */
   static HttpHandler forClients(
       Checks checks, HealthMetrics health, Registry registry, Backend backend, ClusterVersion version,
       Map<String, HttpHandler> apis, BrowserRules web) {
@@ -35,7 +35,7 @@ final class OpsHandler implements HttpHandler {
     return web.guarding(new TidyPaths(new OpsHandler(pages, apis)));
   }
 
-  /** The pages of {@code --listen-metrics-urls}. */
+  /** Returns the pages of {@code --listen-metrics-urls}. */
   static HttpHandler forMonitoring(Checks checks, HealthMetrics health, Registry registry) {
     return new OpsHandler(monitoring(checks, health, registry), Map.of());
   }

@@ -23,11 +23,7 @@ public final class Texts {
     error(call, 404, "404 page not found");
   }
 
-  /**
-   * Refuses a method.
-   *
-   * @param allowed the value of the Allow header; empty omits it
-   */
+  /** Refuses a method. {@code allowed} is the Allow header, which is omitted if empty. */
   public static void notAllowed(HttpCall call, String allowed) {
     notAllowed(call, allowed, Map.of());
   }

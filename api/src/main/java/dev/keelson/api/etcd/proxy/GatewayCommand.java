@@ -76,7 +76,7 @@ public final class GatewayCommand {
     }
   }
 
-  /** The endpoints in the domain's SRV records if there are any, else those of {@code --endpoints}. */
+  /** Returns the endpoints in the domain's SRV records if there are any, else those of {@code --endpoints}. */
   private static List<String> discovered(Map<String, String> flags) throws IOException {
     var domain = flags.getOrDefault("discovery-srv", "");
     var places = List.<Discovery.Place>of();

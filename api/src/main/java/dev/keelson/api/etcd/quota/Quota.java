@@ -15,7 +15,6 @@ public record Quota(long bytesMax) {
    */
   static final long DISK_FREE_BYTES_MIN = 128L << 20;
 
-  /** The quota in a Status response. */
   public long effectiveBytes() {
     return bytesMax == 0 ? DEFAULT_BYTES : bytesMax;
   }

@@ -60,8 +60,8 @@ public final class SpaceGuard {
   }
 
   /**
-   * The size of a store's live data and history. While a compaction is being carried out it is not known and counts as
-   * 0, so that a write right after it does not raise the alarm again.
+   * Returns the size of a store's live data and history. While a compaction is being carried out it is not known and
+   * counts as 0, so that a write right after it does not raise the alarm again.
    */
   public static LongSupplier dataBytes(Store store) {
     return () -> store.isCompacting() ? 0 : store.dataBytes();
@@ -101,7 +101,7 @@ public final class SpaceGuard {
     return Quota.isDiskShort(space.get());
   }
 
-  /** The quota in bytes; negative if there is none. */
+  /** Returns the quota in bytes; negative if there is none. */
   public long quotaBytes() {
     return quota.effectiveBytes();
   }
@@ -120,7 +120,7 @@ public final class SpaceGuard {
     return allowsDeletion(space.get().storedBytes());
   }
 
-  /** The error for a deletion that does not fit. It raises no alarm, because a smaller deletion can succeed. */
+  /** Returns the error for a deletion that does not fit. It raises no alarm, because a smaller deletion can succeed. */
   public static StatusRuntimeException deletionRefusal() {
     return EtcdError.NO_SPACE.status().augmentDescription(HISTORY_TOO_LONG).asRuntimeException();
   }

@@ -47,7 +47,7 @@ final class Client {
         KVGrpc.getDeleteRangeMethod(), DeleteRangeRequest.newBuilder().setKey(key).build(), headers, attributes);
   }
 
-  /** The given lease, or a new one that is not renewed. */
+  /** Returns the given lease, or a new one that is not renewed. */
   long leaseOr(long brought) throws InterruptedException {
     return brought != 0
         ? brought

@@ -42,7 +42,7 @@ final class Events implements AutoCloseable {
     return events;
   }
 
-  /** The next response with events. Throws a status when there will be none. */
+  /** Returns the next response with events. Throws a status when there will be none. */
   WatchResponse next() throws InterruptedException {
     while (true) {
       switch (items.take()) {

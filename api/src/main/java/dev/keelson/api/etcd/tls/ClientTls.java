@@ -40,7 +40,7 @@ public final class ClientTls {
     }
   }
 
-  /** The common name of the client certificate; empty if there is none. */
+  /** Returns the common name of the client certificate; empty if there is none. */
   public String commonName() throws IOException {
     try {
       return certificate.isEmpty() ? "" : PeerVerifier.commonName(certificate.get());

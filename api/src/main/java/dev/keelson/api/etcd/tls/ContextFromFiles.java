@@ -46,7 +46,7 @@ final class ContextFromFiles {
     this.loaded = new AtomicReference<>(new Loaded(stamps(), load()));
   }
 
-  /** The context from the current files, or the previous context while the files cannot be read. */
+  /** Returns the context from the current files, or the previous context while the files cannot be read. */
   SSLContext now() {
     Loaded last = loaded.get();
     List<String> stamps = stamps();

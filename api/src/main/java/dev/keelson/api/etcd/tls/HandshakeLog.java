@@ -57,7 +57,7 @@ final class HandshakeLog {
     return address instanceof Inet6Address ? "[" + address.getHostAddress() + "]" : address.getHostAddress();
   }
 
-  /** Empty unless TLS has failed. Java refuses a certificate as "unknown" where Go calls it "bad". */
+  /** Returns empty unless TLS has failed. Java refuses a certificate as "unknown" where Go calls it "bad". */
   private static Optional<String> error(Throwable cause) {
     return find(SSLException.class, cause).map(TlsFailure::text)
         .map(text -> text.replaceFirst("^(remote error: tls:) unknown certificate$", "$1 bad certificate"));

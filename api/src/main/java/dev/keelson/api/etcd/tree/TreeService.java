@@ -40,7 +40,7 @@ public final class TreeService {
     this.clock = clock;
   }
 
-  /** This member's time, which is part of commands. */
+  /** Returns this member's time, which is part of commands. */
   public long nowNanos() {
     return clock.unixNanos();
   }

@@ -43,11 +43,7 @@ public final class WatchService {
     this.metrics = metrics;
   }
 
-  /**
-   * Creates the service.
-   *
-   * @param messageBytesMax the size above which a response is fragmented, if its watcher allows that
-   */
+  /** Creates the service. Responses above {@code messageBytesMax} are fragmented if their watcher allows it. */
   public static ServerServiceDefinition define(
       WatchHub hub, Headers headers, LeaderLoss leaderLoss, int messageBytesMax, WatchAuthorizer admission,
       WatchMetrics metrics) {

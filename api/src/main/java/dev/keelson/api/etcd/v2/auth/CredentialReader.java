@@ -13,7 +13,7 @@ final class CredentialReader {
 
   private CredentialReader() {}
 
-  /** A user with password, as v2 clients send them, or a token of the v3 API, or otherwise a certificate. */
+  /** Returns a user with password, as v2 clients send them, or a token of the v3 API, or otherwise a certificate. */
   static Credentials of(HttpCall call) {
     var text = call.header("authorization").orElse("").strip();
     var scheme = text.toLowerCase(Locale.ROOT);

@@ -62,7 +62,7 @@ record User(String name, String passwordHash, Names roles) {
     }));
   }
 
-  /** The response to a client that has changed the user. */
+  /** Returns the response to a client that has changed the user. */
   byte[] toJson() {
     var json = new Json().openObject().name("user").text(name);
     roles.write(json.name("roles"));

@@ -51,7 +51,7 @@ final class KeysListing {
     });
   }
 
-  /** Empty when everything has been sent, or the client has disconnected. */
+  /** Returns empty when everything has been sent, or the client has disconnected. */
   private synchronized Optional<byte[]> piece() {
     while (!closed && json.size() < PIECE_BYTES) {
       cursor.next().ifPresentOrElse(this::write, this::close);
