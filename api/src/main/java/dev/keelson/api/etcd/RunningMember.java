@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * One member of a cluster in this process. It serves etcd's ports, and offers direct access to other code in the
- * process. Closing it stops the member.
+ * process. Closing it stops the member. Thread-safe.
  */
 public final class RunningMember implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(RunningMember.class);
@@ -51,7 +51,7 @@ public final class RunningMember implements AutoCloseable {
     return start(settings, Reservation.NONE, fault);
   }
 
-  /** The same for a program that keeps keys of its own in the store. */
+  /** Starts a member for a program that reserves keys of its own in the store. */
   public static RunningMember start(Settings settings, Reservation reservation, BiConsumer<String, Throwable> fault)
       throws DirectoryException, IOException {
     var exitCauses = new ExitCauses();
@@ -112,32 +112,28 @@ public final class RunningMember implements AutoCloseable {
     return places.stream().map(TcpAddress::url).toList();
   }
 
-  /** The store, for other code in this process. */
   public LocalKv kv() {
     return server.kv();
   }
 
-  /** The list of members, for other code in this process. */
   public LocalMembers members() {
     return server.members();
   }
 
-  /** The state of this member and the others. */
   public MemberReports reports() {
     return server.reports();
   }
 
-  /** The data format of the cluster. */
   public ClusterFormat format() {
     return server.format();
   }
 
-  /** What the console shows of the store, for a program that authorizes the requests itself. */
+  /** Returns the console's store routes, for a program that authorizes the requests itself. */
   public StoreRoutes routes() {
     return server.routes();
   }
 
-  /** The page {@code /metrics}, for a program that serves it on a port of its own. Needs no quorum. */
+  /** Returns the page {@code /metrics}, for a program that serves it on a port of its own. Needs no quorum. */
   public CompletableFuture<byte[]> metrics() {
     return server.operations().metrics();
   }
@@ -147,17 +143,16 @@ public final class RunningMember implements AutoCloseable {
     return server.ready();
   }
 
-  /** Where etcd's clients connect, and how. */
   List<ListenAddress> clientListeners() {
     return server.clientListeners();
   }
 
-  /** Where etcd's clients connect by TCP. */
+  /** Returns the TCP addresses of the client listeners. */
   public List<InetSocketAddress> clientAddresses() {
     return server.clientAddresses();
   }
 
-  /** Idempotent. Waits for what is under way, a second or two. */
+  /** Stops the member, waiting up to about two seconds for running work. Idempotent. */
   @Override
   public void close() {
     parts.close();

@@ -4,12 +4,12 @@ package dev.keelson.api.etcd.answer;
 public final class ServerVersion {
   public static final String SERVER = "3.7.1";
   public static final String MINOR = "3.7";
-  /** What the releases before data format 3 report, and so the only target of a downgrade. */
+  /** The version that releases before data format 3 report, and so the only downgrade target. */
   public static final String PREVIOUS_MINOR = "3.6";
 
   private ServerVersion() {}
 
-  /** The storage version, as {@code X.Y.0}. */
+  /** Returns the storage version, as {@code X.Y.0}. */
   public static String storage(boolean downgrading) {
     return (downgrading ? PREVIOUS_MINOR : MINOR) + ".0";
   }

@@ -37,11 +37,7 @@ public final class Auth implements AutoCloseable {
     this.logins = logins;
   }
 
-  /**
-   * Creates the parts and connects them.
-   *
-   * @throws IOException when a key for tokens cannot be read, with its name
-   */
+  /** Throws if a token key cannot be read. */
   public static Auth open(
       AuthSettings settings, Reservation reservation, Accounts accounts, Backend backend, StaleCalls stale,
       WallTime time) throws IOException {
@@ -73,32 +69,27 @@ public final class Auth implements AutoCloseable {
     return new JwtTokens(JwtKeys.read(algorithm, options), algorithm, lifetime, time);
   }
 
-  /** {@code etcdserverpb.Auth}. */
   public ServerServiceDefinition service() {
     return service;
   }
 
-  /** The check that must run before all services, including this one. */
+  /** Returns the check that must run before all services, including this one. */
   public AuthInterceptor interceptor() {
     return interceptor;
   }
 
-  /** For users of the v2 API. */
   public Passwords passwords() {
     return passwords;
   }
 
-  /** For HTTP endpoints that are not gRPC services. */
   public RootRights rootRights() {
     return rootRights;
   }
 
-  /** For HTTP endpoints that are not gRPC services. */
   public RemoteGuard remoteGuard() {
     return remoteGuard;
   }
 
-  /** For the console. */
   public Logins logins() {
     return logins;
   }

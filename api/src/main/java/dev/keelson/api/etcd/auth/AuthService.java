@@ -22,8 +22,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
 /**
- * {@code etcdserverpb.Auth}: enables and disables authentication and issues tokens; {@link Users} and {@link Roles}
- * have the other methods.
+ * Implements {@code etcdserverpb.Auth}: enables and disables authentication and issues tokens. Thread-safe.
+ * {@link Users} and {@link Roles} have the other methods.
  */
 final class AuthService {
   private static final int SECRET_BYTES = 32;
@@ -47,7 +47,7 @@ final class AuthService {
             .thenApply(header -> AuthEnableResponse.newBuilder().setHeader(header).build())))
         .addMethod(Unary.method(AuthGrpc.getAuthDisableMethod(), _ -> change(new AuthCommand.Disable())
             .thenApply(header -> AuthDisableResponse.newBuilder().setHeader(header).build())))
-        .addMethod(Unary.method(AuthGrpc.getAuthStatusMethod(), _ -> look(state -> AuthStatusResponse.newBuilder()
+        .addMethod(Unary.method(AuthGrpc.getAuthStatusMethod(), _ -> readState(state -> AuthStatusResponse.newBuilder()
             .setHeader(header()).setEnabled(state.enabled()).setAuthRevision(state.revision()).build())))
         .addMethod(Unary.method(AuthGrpc.getAuthenticateMethod(), this::authenticate));
     new Users(this, passwords).addTo(service);
@@ -55,15 +55,15 @@ final class AuthService {
     return service.build();
   }
 
-  /** Replicates it; the header is that of the answer. */
+  /** Replicates the command and returns the response header. */
   CompletableFuture<ResponseHeader> change(AuthCommand command) {
     return backend.proposals().submit(new Command.Auth(command))
         .thenApply(reply -> backend.headers().at(reply.revision()));
   }
 
-  /** Looks at users and roles once this member has all that was acknowledged anywhere. */
-  <A> CompletableFuture<A> look(Function<AuthState, A> look) {
-    return backend.reads().confirmed().thenApply(_ -> look.apply(accounts.now()));
+  /** Reads users and roles linearizably. */
+  <A> CompletableFuture<A> readState(Function<AuthState, A> read) {
+    return backend.reads().confirmed().thenApply(_ -> read.apply(accounts.now()));
   }
 
   ResponseHeader header() {
@@ -75,9 +75,9 @@ final class AuthService {
         AuthenticateResponse.newBuilder().setHeader(header()).setToken(tokens.issue(accounts.now(), user)).build());
   }
 
-  /** The user with that name and password; fails with etcd's error if there is none. */
+  /** Returns the user with that name and password; fails with etcd's error if there is none. */
   CompletableFuture<User> verify(AuthenticateRequest request) {
-    return look(state -> user(state, request)).thenCompose(user -> passwords
+    return readState(state -> user(state, request)).thenCompose(user -> passwords
         .fits(request.getPassword(), user.passwordHash())
         .thenApply(fits -> {
           if (!fits) {

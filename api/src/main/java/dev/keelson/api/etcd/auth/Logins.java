@@ -8,7 +8,7 @@ import java.util.concurrent.CompletableFuture;
 
 /**
  * Lets code in this process verify a user once and then call the services as that user. A token would not do: it
- * expires after minutes, and a JWT with every change of any role. Any thread.
+ * expires after minutes, and a JWT also expires when any role changes. Thread-safe.
  */
 public final class Logins {
   /** The user of an in-process call. No connection has this attribute, so clients cannot set it. */
@@ -22,12 +22,12 @@ public final class Logins {
     this.service = service;
   }
 
-  /** Users and roles as this member has applied them. */
+  /** Returns users and roles as this member has applied them. */
   public AuthState state() {
     return accounts.now();
   }
 
-  /** The user with that name and password; fails with etcd's error if there is none. */
+  /** Returns the user with that name and password; fails with etcd's error if there is none. */
   public CompletableFuture<User> verify(String name, String password) {
     return service.verify(AuthenticateRequest.newBuilder().setName(name).setPassword(password).build());
   }

@@ -16,18 +16,18 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * Tokens that expire when they are not used for a while ({@code --auth-token=simple}).
+ * Tokens that expire when they are not used for a while ({@code --auth-token=simple}). Thread-safe.
  *
  * <p>In etcd they are random, and every member remembers each of them until it restarts. Here they contain the user's
- * name and are encrypted with a secret from the replicated state. So any member can read them, also after a restart,
- * and creating one needs no log entry.
+ * name and are signed with a secret from the replicated state. So any member can verify them, also after a restart, and
+ * creating one needs no log entry.
  */
 final class SimpleTokens implements Tokens {
-  private static final String SEAL = "HmacSHA256";
+  private static final String MAC_ALGORITHM = "HmacSHA256";
   private static final Base64.Encoder ENCODER = Base64.getUrlEncoder().withoutPadding();
   private static final long SECOND_NANOS = 1_000_000_000L;
 
-  /** More than the expected number of active clients; above it, expired tokens are evicted. */
+  /** The cache size at which expired tokens are evicted. It exceeds the expected number of active clients. */
   private static final int SEEN_MAX = 10_000;
 
   private final Duration idleMax;
@@ -50,7 +50,7 @@ final class SimpleTokens implements Tokens {
       return ENCODER.encodeToString(user.getBytes(UTF_8)) + "." + since + "." + revision + "." + issuedSeconds;
     }
 
-    /** Throws IllegalArgumentException for anything else. */
+    /** Throws IllegalArgumentException if the text is malformed. */
     static Claims parse(String text) {
       String[] parts = text.split("\\.", -1);
       if (parts.length != PARTS) {
@@ -61,7 +61,9 @@ final class SimpleTokens implements Tokens {
     }
   }
 
-  /** @param idleMax how long a token lives without being used, on each member for itself */
+  /**
+   * @param idleMax how long an unused token stays valid; each member tracks use separately
+   */
   SimpleTokens(Duration idleMax, WallTime time) {
     this.idleMax = idleMax;
     this.time = time;
@@ -70,7 +72,7 @@ final class SimpleTokens implements Tokens {
   @Override
   public String issue(AuthState state, User user) {
     var claims = new Claims(user.name(), user.since(), state.revision(), time.unixNanos() / SECOND_NANOS);
-    return claims.text() + "." + seal(state.secret(), claims.text());
+    return claims.text() + "." + sign(state.secret(), claims.text());
   }
 
   @Override
@@ -99,9 +101,9 @@ final class SimpleTokens implements Tokens {
     if (claims.revision > state.revision()) {
       return new Holder.FromTheFuture();
     }
-    boolean sealed = !state.secret().isEmpty() && MessageDigest.isEqual(
-        seal(state.secret(), claims.text()).getBytes(UTF_8), token.substring(dot + 1).getBytes(UTF_8));
-    if (!sealed || now - claims.issuedSeconds * SECOND_NANOS > idleMax.toNanos() || !isCurrent(state, claims)) {
+    boolean authentic = !state.secret().isEmpty() && MessageDigest.isEqual(
+        sign(state.secret(), claims.text()).getBytes(UTF_8), token.substring(dot + 1).getBytes(UTF_8));
+    if (!authentic || now - claims.issuedSeconds * SECOND_NANOS > idleMax.toNanos() || !isCurrent(state, claims)) {
       return new Holder.Invalid();
     }
     remember(token, new Seen(claims, state.secret(), now));
@@ -122,13 +124,13 @@ final class SimpleTokens implements Tokens {
     return user != null && user.since() == claims.since;
   }
 
-  private static String seal(Bytes secret, String text) {
+  private static String sign(Bytes secret, String text) {
     try {
-      var mac = Mac.getInstance(SEAL);
-      mac.init(new SecretKeySpec(secret.array(), SEAL));
+      var mac = Mac.getInstance(MAC_ALGORITHM);
+      mac.init(new SecretKeySpec(secret.array(), MAC_ALGORITHM));
       return ENCODER.encodeToString(mac.doFinal(text.getBytes(UTF_8)));
     } catch (GeneralSecurityException missing) {
-      throw new IllegalStateException(SEAL + " is not available", missing);
+      throw new IllegalStateException(MAC_ALGORITHM + " is not available", missing);
     }
   }
 }

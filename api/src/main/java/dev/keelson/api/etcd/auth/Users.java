@@ -17,7 +17,7 @@ import dev.keelson.store.auth.AuthState;
 import io.grpc.ServerServiceDefinition;
 import java.util.concurrent.CompletableFuture;
 
-/** The part of the Auth service that is about users. */
+/** The user methods of the Auth service. */
 record Users(AuthService auth, Passwords passwords) {
   void addTo(ServerServiceDefinition.Builder service) {
     service.addMethod(Unary.method(AuthGrpc.getUserAddMethod(), this::add))
@@ -32,8 +32,8 @@ record Users(AuthService auth, Passwords passwords) {
             auth.change(new AuthCommand.RevokeRole(request.getName(), request.getRole()))
                 .thenApply(header -> AuthUserRevokeRoleResponse.newBuilder().setHeader(header).build())))
         .addMethod(Unary.method(AuthGrpc.getUserGetMethod(), request ->
-            auth.look(state -> get(state, request.getName()))))
-        .addMethod(Unary.method(AuthGrpc.getUserListMethod(), _ -> auth.look(state ->
+            auth.readState(state -> get(state, request.getName()))))
+        .addMethod(Unary.method(AuthGrpc.getUserListMethod(), _ -> auth.readState(state ->
             AuthUserListResponse.newBuilder().setHeader(auth.header()).addAllUsers(state.users().keySet()).build())));
   }
 

@@ -12,7 +12,10 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Measures how long log entries take to apply, including the write to disk, and counts what they did. */
+/**
+ * Measures how long log entries take to apply, including the write to disk, and counts their operations. The applying
+ * thread calls it, and any thread may read the metrics.
+ */
 public final class TimedApplier implements Applier {
   private final Applier applier;
   private final Time time;
@@ -30,7 +33,7 @@ public final class TimedApplier implements Applier {
     return commits;
   }
 
-  /** Entries that took longer than {@link Limits#APPLY_EXPECTED_MAX}. */
+  /** Returns the number of entries that took longer than {@link Limits#APPLY_EXPECTED_MAX}. */
   public long slow() {
     return slow.get();
   }

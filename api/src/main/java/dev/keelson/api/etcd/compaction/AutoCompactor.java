@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Proposes compactions as its {@link Schedule} decides. Owned by {@code loop}. */
+/** Proposes compactions as its {@link Schedule} decides. Its loop owns all state. */
 public final class AutoCompactor {
   private static final Logger LOG = LoggerFactory.getLogger(AutoCompactor.class);
 
@@ -36,7 +36,7 @@ public final class AutoCompactor {
     this.time = time;
   }
 
-  /** Keeps what is younger than {@code retention}. */
+  /** Keeps the history that is younger than {@code retention}. */
   public static AutoCompactor periodic(
       Duration retention, LongSupplier revision, Replica replica, Duration timeout, Loop loop, Time time) {
     var schedule = new PeriodicSchedule(retention, time.monotonicNanos());
@@ -50,16 +50,16 @@ public final class AutoCompactor {
   }
 
   public void start() {
-    loop.post(schedule.looksAtOnce() ? this::look : this::lookLater);
+    loop.post(schedule.checksAtOnce() ? this::check : this::checkLater);
   }
 
-  private void lookLater() {
-    loop.after(schedule.step(), this::look);
+  private void checkLater() {
+    loop.after(schedule.step(), this::check);
   }
 
-  private void look() {
-    schedule.look(time.monotonicNanos(), revision.getAsLong(), replica.status().leads()).ifPresent(this::compact);
-    lookLater();
+  private void check() {
+    schedule.check(time.monotonicNanos(), revision.getAsLong(), replica.status().leads()).ifPresent(this::compact);
+    checkLater();
   }
 
   private void compact(long target) {
@@ -84,7 +84,7 @@ public final class AutoCompactor {
         .log("completed auto " + kind + " compaction");
   }
 
-  /** It does not matter if somebody else has compacted meanwhile. */
+  /** A revision that is already compacted counts as success. */
   private static boolean done(Reply reply) {
     return !(reply instanceof Reply.Refused(var _, var refusal)) || refusal instanceof Refusal.Compacted;
   }

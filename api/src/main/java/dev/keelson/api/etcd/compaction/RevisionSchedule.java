@@ -3,7 +3,7 @@ package dev.keelson.api.etcd.compaction;
 import java.time.Duration;
 import java.util.OptionalLong;
 
-/** Keeps a given number of revisions; checks every five minutes, as etcd does. */
+/** Keeps a given number of revisions; checks every five minutes, as etcd does. Only the compactor's loop calls it. */
 final class RevisionSchedule implements Schedule {
   private static final Duration STEP = Duration.ofMinutes(5);
 
@@ -20,12 +20,12 @@ final class RevisionSchedule implements Schedule {
   }
 
   @Override
-  public boolean looksAtOnce() {
+  public boolean checksAtOnce() {
     return false;
   }
 
   @Override
-  public OptionalLong look(long nowNanos, long revision, boolean leads) {
+  public OptionalLong check(long nowNanos, long revision, boolean leads) {
     long target = revision - kept;
     return leads && target > 0 && target != lastRevision ? OptionalLong.of(target) : OptionalLong.empty();
   }

@@ -7,12 +7,7 @@ import java.net.URISyntaxException;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * A directory in the v2 keys of another etcd, by which the members of a new cluster find each other.
- *
- * @param url of the directory; it is also the cluster's token
- * @param proxy by which the other etcd is reached
- */
+/** The settings of v2 discovery. {@code url} is a v2 directory in another etcd, and also the cluster token. */
 public record DiscoveryUrl(URI url, Proxy proxy) {
   private static final int HTTP_PORT = 80;
 

@@ -18,9 +18,9 @@ public record RemoteSettings(
     boolean keepAliveWithoutCalls) {
 
   /**
-   * TLS for {@code https} endpoints. A text is empty if it was not set.
+   * TLS for {@code https} endpoints. A string is empty if it was not set.
    *
-   * @param serverName what the servers' certificates must name instead of their hosts
+   * @param serverName the name to verify in server certificates instead of the endpoint's host
    */
   public record Security(String caFile, String certFile, String keyFile, boolean skipVerify, String serverName) {
     public boolean isGiven() {
@@ -32,11 +32,7 @@ public record RemoteSettings(
     endpoints = List.copyOf(endpoints);
   }
 
-  /**
-   * Parses URLs, or addresses without a scheme.
-   *
-   * @param secure whether an address without a scheme means TLS
-   */
+  /** Parses URLs, or addresses without a scheme, which use TLS if {@code secure}. */
   public static List<URI> endpoints(String flag, List<String> texts, boolean secure) throws ConfigException {
     var urls = new ArrayList<URI>();
     for (String text : texts) {
@@ -50,7 +46,7 @@ public record RemoteSettings(
     return urls;
   }
 
-  /** Empty unless it is {@code http://HOST:PORT} or {@code https://HOST:PORT}. */
+  /** Returns empty unless it is {@code http://HOST:PORT} or {@code https://HOST:PORT}. */
   public static Optional<URI> url(String text) {
     try {
       return Optional.of(new URI(text)).filter(url -> text.matches("https?://[^/?#@]+/?")

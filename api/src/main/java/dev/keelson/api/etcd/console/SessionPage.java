@@ -15,14 +15,14 @@ import io.grpc.Status;
 import java.io.IOException;
 import java.util.Optional;
 
-/** Answers {@code /ui/session}, and finds the user of a request. */
+/** Serves {@code /ui/session}, and finds the user of a request. */
 record SessionPage(Auth auth, Sessions sessions) {
   private static final String MODE = "store";
   private static final ConsoleCookie COOKIE = ConsoleCookie.session(MODE);
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final int BODY_BYTES_MAX = 16 << 10;
 
-  /** The user of the session, or else of the client certificate; "" while authentication is disabled. */
+  /** Returns the user of the session, or else of the client certificate; "" while authentication is disabled. */
   Optional<String> user(HttpCall call) {
     AuthState state = auth.logins().state();
     return state.enabled() ? sessionUser(call).or(() -> certificateUser(call, state)) : Optional.of("");

@@ -7,7 +7,7 @@ import io.grpc.Status;
 public final class ErrorBody {
   private ErrorBody() {}
 
-  /** The whole answer of a call that has said nothing yet. */
+  /** Returns the body for a call that failed before its first response. */
   public static byte[] whole(Status status) {
     return new GoJson().openObject()
         .name("error").text(text(status))
@@ -16,7 +16,7 @@ public final class ErrorBody {
         .closeObject().bytes();
   }
 
-  /** The last line of a stream. */
+  /** Returns the last line of a stream. */
   static byte[] last(Status status) {
     return new GoJson().openObject().name("error").openObject()
         .name("grpc_code").number(status.getCode().value())

@@ -24,21 +24,21 @@ final class Upstream {
 
   private Upstream() {}
 
-  /** A copy of the headers that members interpret. */
+  /** Returns a copy of the headers that members interpret. */
   static Metadata headers(Metadata ofClient) {
     var headers = new Metadata();
     headers.merge(ofClient, Set.copyOf(FORWARDED));
     return headers;
   }
 
-  /** Equal only for calls that a member attributes to the same user. */
+  /** Returns a cache key that is equal only for calls that a member attributes to the same user. */
   static String credentials(Metadata headers) {
     return Stream.of(MemberChannels.TOKEN, AUTHORIZATION)
         .map(name -> Optional.ofNullable(headers.get(name)).map(value -> "=" + value).orElse(""))
         .collect(Collectors.joining("\n"));
   }
 
-  /** A unary call, with the deadline and the cancellation of the current gRPC context. */
+  /** Makes a unary call, with the deadline and the cancellation of the current gRPC context. */
   static <Q, A> CompletableFuture<A> call(Channel members, MethodDescriptor<Q, A> method, Metadata headers, Q request) {
     return call(members, method, headers, request, CallOptions.DEFAULT);
   }
@@ -71,7 +71,7 @@ final class Upstream {
     return response;
   }
 
-  /** A member's status is unchanged. One that arose in the proxy says so. */
+  /** Passes a member's status unchanged, and prefixes errors that arose in the proxy with "grpc-proxy". */
   static Status forClient(Status status) {
     if (status.getCode() == Status.Code.RESOURCE_EXHAUSTED
         && String.valueOf(status.getDescription()).contains("exceeds maximum size")) {

@@ -13,7 +13,8 @@ import dev.keelson.store.model.KeyRange;
 
 /**
  * Reads a range in chunks, all at one revision. Nothing is held between two chunks, so a client that stops reading pins
- * no state of the store; as in etcd, a compaction past that revision fails the next chunk. One thread at a time.
+ * no state of the store; as in etcd, a compaction past that revision fails the next chunk. Reader threads call it, one
+ * at a time.
  */
 final class RangeChunks {
   /** As in etcd: a small first chunk arrives early, and the following ones double. */
@@ -35,7 +36,7 @@ final class RangeChunks {
     this.rest = query.range();
   }
 
-  /** The next chunk. Only the last one has a header, {@code more} and {@code count}. May block on the disk. */
+  /** Returns the next chunk. Only the last one has a header, {@code more} and {@code count}. May block on the disk. */
   RangeResponse next() {
     try (View view = store.view()) {
       if (startRevision == 0) {

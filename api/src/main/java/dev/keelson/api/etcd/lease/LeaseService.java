@@ -22,19 +22,14 @@ import java.util.function.LongSupplier;
 public final class LeaseService {
   private LeaseService() {}
 
-  /**
-   * The whole service.
-   *
-   * @param keeper knows when leases expire
-   * @param chance random ids of leases; any thread
-   */
+  /** Creates the service. {@code randomIds} must be thread-safe. */
   public static ServerServiceDefinition define(
       Backend backend, SpaceGuard space, LeaderLoss leaderLoss, LeaseSettings settings, LeaseKeeper keeper,
-      LongSupplier chance, RenewalCheck renewals) {
+      LongSupplier randomIds, RenewalCheck renewals) {
     long ttlSecondsMin = Limits.ttlSecondsMin(settings.electionTimeout());
     return ServerServiceDefinition.builder(LeaseGrpc.SERVICE_NAME)
         .addMethod(Unary.method(LeaseGrpc.getLeaseGrantMethod(),
-            new Grant(space, backend.proposals(), backend.headers(), chance, ttlSecondsMin)))
+            new Grant(space, backend.proposals(), backend.headers(), randomIds, ttlSecondsMin)))
         .addMethod(Unary.method(LeaseGrpc.getLeaseRevokeMethod(), request -> revoke(backend, request)))
         .addMethod(Unary.method(LeaseGrpc.getLeaseTimeToLiveMethod(),
             new TimeToLive(backend, settings.requestTimeout())))
@@ -53,14 +48,13 @@ public final class LeaseService {
             LeaseRevokeResponse.newBuilder().setHeader(backend.headers().at(reply.revision())).build());
   }
 
-  /** The leases of this member; as in etcd, without asking others. */
+  /** Reads the leases from local state, as etcd does. */
   private static List<Lease> leases(Backend backend) {
     try (View view = backend.store().view()) {
       return view.leases();
     }
   }
 
-  /** Those that end first come first, as in etcd. */
   private static LeaseLeasesResponse list(Backend backend, List<Lease> leases) {
     var response = LeaseLeasesResponse.newBuilder().setHeader(backend.headers().at(backend.store().revision()));
     leases.forEach(lease -> response.addLeases(LeaseStatus.newBuilder().setID(lease.id())));

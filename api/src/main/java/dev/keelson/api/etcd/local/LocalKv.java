@@ -30,7 +30,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
 
 /**
- * In-process access to the member's keys and values. Any thread; never waits.
+ * In-process access to the member's keys and values. Thread-safe and non-blocking.
  *
  * <p>Futures fail with exceptions that {@link Errors#status} understands. They may complete on the member's own
  * threads, so what is chained to them must be short. An empty {@code to} means "this key alone", as in etcd. Callers
@@ -42,17 +42,19 @@ public final class LocalKv {
   private final SpaceGuard space;
   private final DeletionCheck deletions;
   private final WatchHub hub;
-  private final LongSupplier chance;
+  private final LongSupplier randomIds;
   private final Optional<Compare> fence;
 
-  /** @param chance random ids of leases; any thread */
-  public LocalKv(Backend backend, SpaceGuard space, WatchHub hub, LongSupplier chance) {
+  /**
+   * @param randomIds a thread-safe source of random lease IDs
+   */
+  public LocalKv(Backend backend, SpaceGuard space, WatchHub hub, LongSupplier randomIds) {
     this.backend = backend.withGrace(Limits.GRACE);
     this.probes = backend.reads();
     this.space = space;
     this.deletions = new DeletionCheck(this.backend, space);
     this.hub = hub;
-    this.chance = chance;
+    this.randomIds = randomIds;
     this.fence = Optional.empty();
   }
 
@@ -62,11 +64,11 @@ public final class LocalKv {
     this.space = plain.space;
     this.deletions = plain.deletions;
     this.hub = plain.hub;
-    this.chance = plain.chance;
+    this.randomIds = plain.randomIds;
     this.fence = Optional.of(fence);
   }
 
-  /** The same store, where {@link #put} and {@link #delete} also require that {@code key} is at {@code revision}. */
+  /** Returns a copy whose {@link #put} and {@link #delete} also require that {@code key} is at {@code revision}. */
   public LocalKv fencedBy(byte[] key, long revision) {
     return new LocalKv(this, isAt(KeyRange.single(Bytes.wrap(key)), revision));
   }
@@ -75,12 +77,14 @@ public final class LocalKv {
     return new Compare(key, Compare.Target.MOD, Compare.Relation.EQUAL, revision, Bytes.EMPTY);
   }
 
-  /** The whole state, for a backup. Unlike the other methods, this one waits for a majority, for a limited time. */
+  /**
+   * Returns the whole state, for a backup. Unlike the other methods, this one waits for a majority, for a limited time.
+   */
   public StoreState state() throws IOException, InterruptedException {
     return StoreState.of(backend);
   }
 
-  /** The store's revision, at least that of whatever any member had acknowledged before the call. */
+  /** Returns the store's revision, linearizably. */
   public CompletableFuture<Long> revision() {
     return backend.reads().confirmed().thenApply(_ -> backend.store().revision());
   }
@@ -102,7 +106,7 @@ public final class LocalKv {
     return backend.reads().linearizable(() -> read(query));
   }
 
-  /** How many keys there are between {@code from} and {@code to}, without reading them. */
+  /** Returns how many keys there are between {@code from} and {@code to}, without reading them. */
   public CompletableFuture<Long> count(byte[] from, byte[] to) {
     backend.work().ranged();
     RangeQuery all = RangeQuery.all(range(from, to));
@@ -120,7 +124,7 @@ public final class LocalKv {
     return put(key, value, expectedRevision, lease, List.of());
   }
 
-  /** Also puts {@code attached} in the same revision. The caller asks {@link #hasSpare} for them first. */
+  /** Also puts {@code attached} in the same revision. The caller must check {@link #hasSpare} first. */
   public CompletableFuture<LocalSwap> put(
       byte[] key, byte[] value, long expectedRevision, long lease, List<Map.Entry<byte[], byte[]>> attached) {
     if (!space.allows(Cost.ofPut(key.length, value.length))) {
@@ -135,7 +139,7 @@ public final class LocalKv {
     return delete(key, expectedRevision, List.of());
   }
 
-  /** Also puts {@code attached} in the same revision. The caller asks {@link #hasSpare} for them first. */
+  /** Also puts {@code attached} in the same revision. The caller must check {@link #hasSpare} first. */
   public CompletableFuture<LocalSwap> delete(
       byte[] key, long expectedRevision, List<Map.Entry<byte[], byte[]>> attached) {
     var delete = new Command.DeleteRange(KeyRange.single(Bytes.wrap(key)), false);
@@ -158,21 +162,21 @@ public final class LocalKv {
     return space.isDiskShort();
   }
 
-  /** The quota in bytes; negative if there is none. */
+  /** Returns the quota in bytes; negative if there is none. */
   public long quotaBytes() {
     return space.quotaBytes();
   }
 
-  /** Gives the new lease's id. */
+  /** Returns the new lease's ID. */
   public CompletableFuture<Long> grantLease(long ttlSeconds) {
     if (!space.allows(Cost.LEASE_GRANT)) {
       return space.refuse();
     }
-    long id = Math.max(1, chance.getAsLong() & Long.MAX_VALUE);
+    long id = Math.max(1, randomIds.getAsLong() & Long.MAX_VALUE);
     return backend.proposals().submit(new Command.GrantLease(id, ttlSeconds)).thenApply(_ -> id);
   }
 
-  /** Renews the lease of a key. Gives false if the key is absent or has no lease. */
+  /** Renews the lease of a key. Returns false if the key is absent or has no lease. */
   public CompletableFuture<Boolean> renew(byte[] key) {
     return range(key, new byte[0], 1, 0).thenCompose(found -> {
       long lease = found.rows().isEmpty() ? 0 : found.rows().getFirst().lease();
@@ -180,16 +184,12 @@ public final class LocalKv {
     });
   }
 
-  /** Gives up history below {@code revision}. */
+  /** Discards the history below {@code revision}. */
   public CompletableFuture<Void> compact(long revision) {
     return backend.proposals().submit(new Command.Compact(revision)).thenAccept(_ -> {});
   }
 
-  /**
-   * Watches every change between {@code from} and {@code to}.
-   *
-   * @param startRevision the first one to deliver
-   */
+  /** Watches the changes between {@code from} and {@code to}, beginning with {@code startRevision}. */
   public LocalWatch watch(byte[] from, byte[] to, long startRevision) {
     var watch = new LocalWatch(hub);
     hub.watch(watch.sink(), 0, new WatchRequest(range(from, to), startRevision, false, true, true, false));

@@ -25,8 +25,8 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state of each member, for {@code keelson status}. Members get each other's from a page of the peer port, so one
- * server can report on all, also without a leader. Any thread.
+ * Reports the state of members for {@code keelson status}. Each member serves its report on the peer port, so any
+ * server can collect all reports, even without a leader. Thread-safe.
  */
 public final class MemberReports {
   private static final String PAGE = "/keelson/status";
@@ -49,12 +49,12 @@ public final class MemberReports {
     this.tls = tls;
   }
 
-  /** Begins to report. The replica needs {@link #pages} first. */
+  /** Starts reporting. It is separate from the constructor because the replica is created with {@link #pages}. */
   public void start(Store store, Replica replica, long quotaBytes) {
     source = new Source(store, replica, quotaBytes);
   }
 
-  /** Lets a part of the surrounding program add fields to the report. That runs on a reader thread; keep it short. */
+  /** Lets a part of the surrounding program add fields to the report. Runs on a reader thread; must be quick. */
   public void extend(Consumer<ObjectNode> fields) {
     extensions.add(fields);
   }
@@ -67,7 +67,7 @@ public final class MemberReports {
     handlers.put(prefix, handler);
   }
 
-  /** The other pages of the peer port, and that of the report. */
+  /** Adds the report and the registered handlers to the other pages of the peer port. */
   public PeerPages pages(PeerPages others, Executor readers) {
     return (method, path) -> {
       for (var handler : handlers.entrySet()) {
@@ -85,7 +85,7 @@ public final class MemberReports {
     return new PeerPages.Page("200 OK", Map.of("Content-Type", "application/json"), Bytes.utf8(json));
   }
 
-  /** The damage that this member has found in its store. */
+  /** Returns the damage that this member has found in its store. */
   public Optional<String> damage() {
     return Optional.ofNullable(source).flatMap(known -> known.store.damage());
   }
@@ -100,7 +100,7 @@ public final class MemberReports {
     return !report.path("leader").asText().isEmpty() && !report.path(ASIDE).asBoolean() && !report.has(DAMAGE);
   }
 
-  /** This member's report. Ids are hexadecimal; a leader adds the last log index of each other member. */
+  /** Returns this member's report. Ids are hexadecimal; a leader adds the last log index of each other member. */
   public ObjectNode own() {
     var report = JSON.createObjectNode().put(NEWEST_FORMAT, DataFormat.NEWEST);
     var known = source;
@@ -131,12 +131,12 @@ public final class MemberReports {
     return fetch(member.peerUrls(), timeout);
   }
 
-  /** The newest data format that another member reads; the first if it reports none. Blocks. */
+  /** Returns the newest data format that another member reads; the first if it reports none. Blocks. */
   public int newestFormat(Member member) throws IOException {
     return fetch(member.peerUrls(), FORMAT_ANSWER_MAX).path(NEWEST_FORMAT).asInt(DataFormat.FIRST);
   }
 
-  /** Calls what another member {@linkplain #serve serves}; the result has no fields if it does not. Blocks. */
+  /** Calls another member's {@linkplain #serve handler}. The result has no fields if there is none. Blocks. */
   public ObjectNode post(Member member, String path, Duration timeout) throws IOException {
     return body(PageClient.post(first(member.peerUrls()), path, tls, timeout));
   }

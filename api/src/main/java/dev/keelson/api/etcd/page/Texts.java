@@ -23,16 +23,12 @@ public final class Texts {
     error(call, 404, "404 page not found");
   }
 
-  /**
-   * Refuses a method.
-   *
-   * @param allowed the methods that there are; empty says nothing about them
-   */
+  /** Refuses a method. {@code allowed} is the Allow header, which is omitted if empty. */
   public static void notAllowed(HttpCall call, String allowed) {
     notAllowed(call, allowed, Map.of());
   }
 
-  /** As the other one, with more headers. */
+  /** Refuses a method, with additional headers. */
   public static void notAllowed(HttpCall call, String allowed, Map<String, String> more) {
     var headers = new LinkedHashMap<>(NO_SNIFF);
     headers.putAll(more);
@@ -50,7 +46,7 @@ public final class Texts {
     call.respond(200, PLAIN, bytes(text), NO_SNIFF);
   }
 
-  /** A page that is there for GET alone. */
+  /** Restricts a page to GET. */
   public static Page getOnly(Page page) {
     return call -> {
       if (call.method().equals("GET")) {

@@ -14,7 +14,7 @@ import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
 
-/** TLS for connections to the client URLs of a cluster. */
+/** TLS for connections to the client URLs of a cluster. Immutable. */
 public final class ClientTls {
   private final KeyManager[] keys;
   private final TrustManager trust;
@@ -40,7 +40,7 @@ public final class ClientTls {
     }
   }
 
-  /** The common name of the client certificate; empty if there is none. */
+  /** Returns the common name of the client certificate; empty if there is none. */
   public String commonName() throws IOException {
     try {
       return certificate.isEmpty() ? "" : PeerVerifier.commonName(certificate.get());

@@ -18,7 +18,7 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 import org.jspecify.annotations.Nullable;
 
-/** TLS of the client ports, or of the peer ports, as etcd's flags describe it. Any thread. */
+/** TLS of the client ports, or of the peer ports, as etcd's flags describe it. Thread-safe. */
 public final class PortTls implements TlsEngines, PeerTls {
   private final TlsSettings settings;
   private final ContextFromFiles serving;
@@ -32,10 +32,10 @@ public final class PortTls implements TlsEngines, PeerTls {
   }
 
   /**
-   * Reads the files, or makes a certificate.
+   * Reads the files, or generates a certificate.
    *
    * @param directory where generated certificates are stored
-   * @param hosts that such a certificate names
+   * @param hosts the names in a generated certificate
    * @throws IOException when a file cannot be used, with its name
    */
   public static PortTls open(TlsSettings settings, Path directory, Collection<String> hosts, Instant now)
@@ -72,7 +72,7 @@ public final class PortTls implements TlsEngines, PeerTls {
   @Override
   public SSLEngine engine() {
     var engine = Tls.serving(serving.now());
-    speak(engine);
+    restrict(engine);
     boolean proof = settings.clients().proveThemselves() || !settings.clients().authorities().isEmpty();
     engine.setNeedClientAuth(proof);
     return engine;
@@ -87,7 +87,7 @@ public final class PortTls implements TlsEngines, PeerTls {
   public SSLEngine caller(String host, int port) {
     var engine = calling.now().createSSLEngine(host, port);
     engine.setUseClientMode(true);
-    speak(engine);
+    restrict(engine);
     if (settings.selfSignedYears() == 0) {
       var parameters = engine.getSSLParameters();
       parameters.setEndpointIdentificationAlgorithm("HTTPS");
@@ -96,10 +96,10 @@ public final class PortTls implements TlsEngines, PeerTls {
     return engine;
   }
 
-  private void speak(SSLEngine engine) {
+  private void restrict(SSLEngine engine) {
     engine.setEnabledProtocols(settings.dialect().protocols().toArray(String[]::new));
     if (!settings.dialect().ciphers().isEmpty()) {
-      // Those of TLS 1.3 cannot be chosen in etcd either.
+      // As in etcd, the TLS 1.3 suites cannot be restricted.
       engine.setEnabledCipherSuites(Stream.concat(
               Arrays.stream(engine.getEnabledCipherSuites()).filter(cipher -> !cipher.contains("_WITH_")),
               settings.dialect().ciphers().stream())

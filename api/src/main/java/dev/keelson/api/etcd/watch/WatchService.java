@@ -43,12 +43,7 @@ public final class WatchService {
     this.metrics = metrics;
   }
 
-  /**
-   * The whole service.
-   *
-   * @param messageBytesMax from here on a response is cut into fragments, if its watcher agreed; the size of the
-   *     largest gRPC message that the server takes in
-   */
+  /** Creates the service. Responses above {@code messageBytesMax} are fragmented if their watcher allows it. */
   public static ServerServiceDefinition define(
       WatchHub hub, Headers headers, LeaderLoss leaderLoss, int messageBytesMax, WatchAuthorizer admission,
       WatchMetrics metrics) {
