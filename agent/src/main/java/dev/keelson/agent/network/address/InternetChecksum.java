@@ -6,7 +6,7 @@ import java.nio.ByteBuffer;
 public final class InternetChecksum {
   private InternetChecksum() {}
 
-  /** For a message of an even length whose checksum is still zero. */
+  /** Computes the checksum of a message of an even length whose checksum is still zero. */
   public static short of(byte[] source, byte[] destination, byte protocol, byte[] message) {
     int sum = words(source) + words(destination) + protocol + message.length + words(message);
     sum = (sum >>> Short.SIZE) + (sum & 0xffff);

@@ -43,17 +43,17 @@ public record Network(InetAddress address, int bits) implements Comparable<Netwo
     return IpSyntax.parse(halves[0]).map(address -> new Network(address, Integer.parseInt(halves[1])));
   }
 
-  /** The valid networks in an array of texts. */
+  /** Parses the texts, and skips invalid ones. */
   public static List<Network> parseAll(List<String> texts) {
     return texts.stream().flatMap(text -> parse(text).stream()).toList();
   }
 
-  /** The network that has this address only. */
+  /** Returns the network that contains only this address. */
   public static Network of(InetAddress address) {
     return new Network(address, address.getAddress().length * Byte.SIZE);
   }
 
-  /** The same addresses without overlaps, which the kernel's sets refuse. Keeps the order. */
+  /** Removes networks that others contain, because the kernel's sets reject overlaps. Keeps the order. */
   public static List<Network> withoutOverlaps(Collection<Network> networks) {
     var outermost = new TreeSet<Network>();
     for (var network : new TreeSet<>(networks)) {
@@ -68,7 +68,7 @@ public record Network(InetAddress address, int bits) implements Comparable<Netwo
     return Family.of(address);
   }
 
-  /** In a pod network, the address of the node's bridge. */
+  /** Returns the first host address, which in a pod network belongs to the node's bridge. */
   public InetAddress gateway() {
     var bytes = address.getAddress();
     bytes[bytes.length - 1]++;
@@ -89,7 +89,7 @@ public record Network(InetAddress address, int bits) implements Comparable<Netwo
     return ORDER.compare(this, other);
   }
 
-  /** The canonical form (RFC 5952), which {@code ip} prints too. */
+  /** Returns the canonical form (RFC 5952), which {@code ip} prints too. */
   @Override
   public String toString() {
     return IpSyntax.text(address) + "/" + bits;

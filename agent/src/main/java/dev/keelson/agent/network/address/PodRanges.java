@@ -17,7 +17,8 @@ import java.util.stream.Stream;
 
 /**
  * Decides which node owns which pod network. A node may name any range in {@code spec.podCIDRs}, so the range counts
- * only if it is part of the cluster's range and overlaps no range of an older node.
+ * only if it is part of the cluster's range and overlaps no range of an older node. Immutable once {@link #of} has
+ * returned.
  */
 public final class PodRanges {
   /** The controller that allocates pod networks writes {@code --cluster-cidr} into this annotation of each node. */
@@ -98,7 +99,7 @@ public final class PodRanges {
     return SPECIAL.stream().anyMatch(network::overlaps);
   }
 
-  /** The pod networks that the node owns. */
+  /** Returns the pod networks that the node owns. */
   public List<Network> ownedBy(String node) {
     return byNode.getOrDefault(node, List.of());
   }
@@ -108,7 +109,7 @@ public final class PodRanges {
     return overlapping(Network.of(address)).isPresent();
   }
 
-  /** For each node that names a network which it does not own: the reason. */
+  /** Returns, by node, why it does not own a network that it names. */
   public Map<String, String> refusals() {
     return Collections.unmodifiableMap(refusals);
   }

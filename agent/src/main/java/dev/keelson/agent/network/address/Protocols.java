@@ -10,7 +10,7 @@ public final class Protocols {
     return protocol.isEmpty() ? "TCP" : protocol;
   }
 
-  /** The form that firewall rules and SRV records use. */
+  /** Returns the form that firewall rules and SRV records use. */
   public static String lowerCase(String protocol) {
     return orDefault(protocol).toLowerCase(Locale.ROOT);
   }

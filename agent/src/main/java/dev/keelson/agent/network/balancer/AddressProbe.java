@@ -23,8 +23,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Asks the network for the addresses that this node is next in line for, as any client would. The owner's kernel
- * replies, so an owner counts as alive exactly as long as it attracts the traffic, whatever its agent does.
+ * Sends ARP or NDP probes for the load balancer IPs for which this node is a standby, as any client would. The owner's
+ * kernel replies, so an owner counts as alive exactly as long as it attracts the traffic, whatever its agent does.
  *
  * <p>The worker "address probe" probes while there are such addresses. This object's lock guards all state.
  */
@@ -32,7 +32,7 @@ final class AddressProbe implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(AddressProbe.class);
   private static final Duration PERIOD = Duration.ofSeconds(1);
   private static final Duration PERIOD_AFTER_MISS = Duration.ofMillis(250);
-  /** Frames that are read in one round, so that a flood cannot hold the lock. */
+  /** The most frames to read in one round, so that a flood cannot hold the lock. */
   private static final int FRAMES_MAX = 20_000;
 
   private final Tools tools;
@@ -50,13 +50,15 @@ final class AddressProbe implements AutoCloseable {
   /** This node's place in the line of succession of an address, where the owner has 0. */
   record Place(int number, boolean isOwnerUnreachable) {}
 
-  /** @param changed runs when this node starts or stops standing in; it must not block */
+  /**
+   * @param changed runs when this node starts or stops announcing an address in place of its owner; it must not block
+   */
   AddressProbe(Tools tools, Runnable changed) {
     this.tools = tools;
     this.changed = changed;
   }
 
-  /** Sets the addresses. */
+  /** Sets the addresses to probe. */
   synchronized void follow(Map<String, Place> places) {
     targets.values().removeIf(target -> !places.containsKey(target.address));
     places.forEach((address, place) -> {
@@ -71,7 +73,7 @@ final class AddressProbe implements AutoCloseable {
     }
   }
 
-  /** Sets the card to probe from, with its neighbours. */
+  /** Sets the network interface to probe from, with its neighbours. */
   synchronized void use(Optional<Neighbours> now) {
     neighbours = now;
     if (!now.map(Neighbours::card).equals(card)) {
@@ -93,7 +95,7 @@ final class AddressProbe implements AutoCloseable {
     return targets.values().stream().filter(target -> target.standby.isActive()).map(Target::address).toList();
   }
 
-  /** The other card that has the address, if the last probe was answered. */
+  /** Returns the MAC address of the other machine that holds the address, if it answered the last probe. */
   synchronized Optional<String> holder(String address) {
     return standby(address).flatMap(Standby::holder);
   }

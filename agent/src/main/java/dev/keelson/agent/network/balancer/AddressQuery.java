@@ -13,17 +13,17 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Asks a card's network once which other cards have some addresses. Blocks for up to a quarter of a second. */
+/** Finds out once, by ARP or NDP, which other machines hold some addresses. Blocks for up to a quarter of a second. */
 record AddressQuery(Device.Card card, Tools tools) {
   private static final Wait FOR_REPLIES = Wait.atMost(Duration.ofMillis(60)).every(Duration.ofMillis(5));
   private static final int ATTEMPTS = 4;
   private static final int FRAMES_PER_POLL = 500;
 
   /**
-   * The card of each address that has replied. Empty if no request could be made.
+   * Returns the MAC address for each IP address that got a reply; empty if no request could be built.
    *
-   * @param addresses of one family
-   * @param enough it returns as soon as so many have replied
+   * @param addresses addresses of one family
+   * @param enough the number of replies after which to stop waiting
    */
   Optional<Map<InetAddress, String>> ask(List<InetAddress> addresses, int enough)
       throws IOException, InterruptedException {

@@ -5,7 +5,7 @@ import java.net.InetAddress;
 import java.nio.ByteBuffer;
 import java.util.HexFormat;
 
-/** Tells who knows an address by the card of another node where it is now. */
+/** Builds the gratuitous ARP or IPv6 neighbour advertisement that updates neighbours' caches after an IP moves. */
 final class Announcement {
   private static final byte[] EVERYBODY = HexFormat.of().parseHex("ffffffffffff");
   private static final int BYTES = 42;
@@ -16,15 +16,15 @@ final class Announcement {
 
   private Announcement() {}
 
-  /** Puts frames on a wire. */
+  /** Sends Ethernet frames. */
   interface Wire {
     void send(int device, byte[] frame) throws IOException;
   }
 
   /**
-   * The frame.
+   * Builds the frame that announces an IP address.
    *
-   * @param card the sender's, such as {@code 02:42:ac:11:00:02}
+   * @param card the sender's MAC address, such as {@code 02:42:ac:11:00:02}
    */
   static byte[] of(String card, String address) {
     var sender = HexFormat.ofDelimiter(":").parseHex(card);
@@ -32,7 +32,7 @@ final class Announcement {
     return ip.length == Integer.BYTES ? request(sender, ip) : NeighbourDiscovery.advertisement(sender, ip);
   }
 
-  /** The same on behalf of another card. The frame's source is the sender's, or switches would learn a wrong port. */
+  /** Announces another machine's MAC address. The frame's source stays the sender, or switches learn a wrong port. */
   static byte[] onBehalf(String card, String address, String sender) {
     return ByteBuffer.wrap(of(card, address)).put(EVERYBODY.length, HexFormat.ofDelimiter(":").parseHex(sender))
         .array();

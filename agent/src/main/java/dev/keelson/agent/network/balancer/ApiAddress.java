@@ -23,9 +23,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The virtual address of the API. The servers elect its holder with a Lease, which each writes through its own API
- * server. The holder adds the address to its interface with the lifetime of the Lease, so the kernel removes it when
- * the server is killed, hangs, or loses its quorum.
+ * Manages the virtual IP address of the API. The servers elect its holder with a Lease, which each writes through its
+ * own API server. The holder adds the address to its interface with the lifetime of the Lease, so the kernel removes it
+ * when the server is killed, hangs, or loses its quorum.
  */
 public final class ApiAddress implements VirtualAddresses {
   /** Outlasts an election in the store, and bounds the outage when the holder hangs. */
@@ -77,7 +77,7 @@ public final class ApiAddress implements VirtualAddresses {
     }
   }
 
-  /** Used by the election's thread. */
+  /** Adds and removes the address on this server. Only the election's worker calls it. */
   private static final class Holding {
     private final String address;
     private final String own;
@@ -98,7 +98,7 @@ public final class ApiAddress implements VirtualAddresses {
         var here = card.isPresent() ? card.get() : new Device(Tools.HERE).card(own)
             .orElseThrow(() -> new IOException("no Ethernet interface has the address " + own));
         card = Optional.of(here);
-        // Never preferred, so that the machine's own connections do not come from it.
+        // Never preferred, so that the machine's own connections do not use it as their source.
         var command = "ip addr replace %s dev %s valid_lft %d preferred_lft 0%s".formatted(
             withPrefix(), here.name(), LIFETIME.toSeconds(), IpSyntax.isV6(address) ? " nodad" : "");
         Tools.HERE.run(command.split(" "));

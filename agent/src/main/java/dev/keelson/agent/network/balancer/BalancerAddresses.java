@@ -44,7 +44,7 @@ import org.slf4j.LoggerFactory;
 public final class BalancerAddresses implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(BalancerAddresses.class);
 
-  /** Also announces the addresses again, for machines that missed it. */
+  /** The period of the full resync, which also repeats the announcements for machines that missed them. */
   private static final Duration HEALING = Duration.ofSeconds(30);
   /** A new address is announced again after these times: its former node may still have answered for it at first. */
   private static final List<Duration> REPEATS = List.of(Duration.ofSeconds(2), Duration.ofSeconds(8));
@@ -85,9 +85,9 @@ public final class BalancerAddresses implements AutoCloseable {
   }
 
   /**
-   * Starts.
+   * Starts announcing.
    *
-   * @param services closed by the caller, as are the nodes
+   * @param services the services; the caller closes them and {@code nodes}
    * @param current nothing is announced before it completes
    */
   public static BalancerAddresses start(BalancerSettings settings, ServiceBook services, TypedInformer<Node> nodes,
@@ -95,7 +95,7 @@ public final class BalancerAddresses implements AutoCloseable {
     return start(settings, services, nodes, current, EtherSocket::send, clock, reporter);
   }
 
-  /** The same, with another sender of Ethernet frames. */
+  /** Starts with another sender of Ethernet frames. */
   public static BalancerAddresses start(BalancerSettings settings, ServiceBook services, TypedInformer<Node> nodes,
       CompletableFuture<Void> current, Announcement.Wire wire, InstantSource clock, RuleReporter reporter) {
     var started = new BalancerAddresses(settings, services, nodes, wire, clock, reporter);
@@ -111,8 +111,8 @@ public final class BalancerAddresses implements AutoCloseable {
   }
 
   /**
-   * Sets the nodes whose pods this node cannot reach and can reach, which it knows even without the API. It also
-   * repeats its announcements, because a silent node may have taken this one for dead. One thread at a time.
+   * Sets the nodes whose pods this node cannot and can reach, which it knows even without the API. Repeats the
+   * announcements when the silent nodes change, because they may have taken over addresses. Calls must not overlap.
    */
   public void follow(Set<String> silent, Set<String> responding) {
     var before = peers;
@@ -134,7 +134,7 @@ public final class BalancerAddresses implements AutoCloseable {
     }
   }
 
-  /** The addresses that this node announces, each with its service. Also sets those that it probes. */
+  /** Returns the addresses to announce, each with its service. Also sets the addresses to probe. */
   private Map<String, Service> wanted() {
     var all = nodes.lister().all();
     var wanted = new TreeMap<String, Service>();
@@ -228,7 +228,7 @@ public final class BalancerAddresses implements AutoCloseable {
     }
   }
 
-  /** For tests: the card that has answered this node's last probe. */
+  /** Returns the MAC address that answered this node's last probe. Only tests use it. */
   Optional<String> probedHolder(String address) {
     return probe.holder(address);
   }
@@ -250,7 +250,7 @@ public final class BalancerAddresses implements AutoCloseable {
     return neighbours;
   }
 
-  /** Returns whether the kernel took the address. */
+  /** Returns whether the kernel accepted the address. */
   private boolean add(String address, Service service) throws InterruptedException {
     try {
       device.add(address);
@@ -294,7 +294,7 @@ public final class BalancerAddresses implements AutoCloseable {
           wire.send(neighbours.card().device(), Announcement.of(neighbours.card().address(), address));
         }
         refused.remove(address);
-      } catch (ToolFailure failed) { // as with an IPv6 address on a card without IPv6; the node stays Ready
+      } catch (ToolFailure failed) { // as with an IPv6 address on an interface without IPv6; the node stays Ready
         report(address, each.getValue(), failed);
       }
     }
@@ -327,7 +327,7 @@ public final class BalancerAddresses implements AutoCloseable {
     probe.standIns().forEach(this::giveUp);
   }
 
-  /** Without its probes, this node would keep the address of an owner that comes back. */
+  /** Drops an address that this node stands in for: without probes, it would not notice that the owner is back. */
   private void giveUp(String address) {
     try {
       device.remove(address);

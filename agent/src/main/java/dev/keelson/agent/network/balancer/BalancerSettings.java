@@ -5,8 +5,8 @@ import dev.keelson.agent.linux.tool.Tools;
 /**
  * Settings of {@link BalancerAddresses}.
  *
- * @param nodeName as the API has it
- * @param nodeAddress of the card on whose network they are
- * @param tools run where the node's network is
+ * @param nodeName the name of the Node object
+ * @param nodeAddress the node's IP address on the interface on which load balancer IPs are announced
+ * @param tools runs programs in the node's network namespace
  */
 public record BalancerSettings(String nodeName, String nodeAddress, Tools tools) {}

@@ -14,8 +14,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Holds the addresses that this node announces. Linux answers for an IPv4 address on whichever wire it is asked, and
- * for one of IPv6 where it was told to. All that the device has is ours, so what an earlier life left is found.
+ * Manages the network device that holds the load balancer IPs which this node announces. Linux answers ARP for them on
+ * any interface; IPv6 needs a proxy NDP entry. The device has no other addresses, so those of an earlier agent are
+ * found there. Stateless.
  */
 final class Device {
   /** A bridge without ports: every kernel that runs pods has bridges. */
@@ -30,19 +31,20 @@ final class Device {
   }
 
   /**
-   * The card by which others reach the node.
+   * The network interface through which other machines reach the node.
    *
-   * @param address of the card itself, such as {@code 02:42:ac:11:00:02}
-   * @param linkLocal its IPv6 address in fe80::/10
+   * @param device the interface index
+   * @param address the MAC address, such as {@code 02:42:ac:11:00:02}
+   * @param linkLocal the IPv6 address in fe80::/10
    */
   record Card(int device, String name, String address, Optional<String> linkLocal) {}
 
-  /** As {@link IpSyntax#text} writes them. */
+  /** Returns the device's addresses, in the form of {@link IpSyntax#text}. */
   Set<String> present() throws IOException, InterruptedException {
     return stream(JSON.readTree(tools.run("ip", "-j", "addr", "show")))
         .filter(link -> link.path("ifname").asText().equals(NAME))
         .flatMap(link -> link.path("addr_info").valueStream())
-        .filter(each -> !each.path("scope").asText().equals("link")) // the kernel gives each device one of IPv6
+        .filter(each -> !each.path("scope").asText().equals("link")) // each device has an IPv6 link-local one
         .flatMap(each -> IpSyntax.parse(each.path("local").asText()).stream()).map(IpSyntax::text)
         .collect(Collectors.toCollection(TreeSet::new));
   }
@@ -60,15 +62,15 @@ final class Device {
     tools.run("ip", "link", "set", NAME, "up");
     if (Family.of(address) == Family.IPV4) {
       tools.run("ip", "addr", "replace", address + "/32", "dev", NAME);
-    } else { // ready at once, and never where the node's own packets come from
+    } else { // usable at once, and never the source address of the node's own packets
       tools.run("ip", "addr", "replace", address + "/128", "dev", NAME, "nodad", "preferred_lft", "0");
     }
   }
 
-  /** Lets the card answer who asks for an address of IPv6; told twice is told once. */
+  /** Adds a proxy NDP entry on the interface for an IPv6 address. Idempotent. */
   void answer(Card card, String address) throws ToolFailure, InterruptedException {
     if (Family.of(address) == Family.IPV6) {
-      // Others might answer too, for whom one is to wait up to a second; but there are none.
+      // The proxy delay of up to a second lets other hosts answer first, but no other host has the address.
       tools.run("sysctl", "-q", "-w", "net/ipv6/conf/" + card.name() + "/proxy_ndp=1",
           "net/ipv6/neigh/" + card.name() + "/proxy_delay=0");
       tools.run("ip", "neigh", "replace", "proxy", address, "dev", card.name());
@@ -94,7 +96,7 @@ final class Device {
     }
   }
 
-  /** That with the node's own address. */
+  /** Returns the Ethernet interface that has the node's address. */
   Optional<Card> card(String nodeAddress) throws IOException, InterruptedException {
     return stream(JSON.readTree(tools.run("ip", "-j", "addr", "show")))
         .filter(link -> link.path("addr_info").valueStream()

@@ -18,7 +18,7 @@ import org.slf4j.LoggerFactory;
 record HandBack(Device.Card card, Tools tools, Announcement.Wire wire) {
   private static final Logger LOG = LoggerFactory.getLogger(HandBack.class);
 
-  /** @param known the card that holds an address, if this node has probed it */
+  /** @param known returns the MAC address that holds an address, if this node has probed it */
   void announce(List<String> addresses, Function<String, Optional<String>> known) throws InterruptedException {
     try {
       var holders = new HashMap<InetAddress, String>();

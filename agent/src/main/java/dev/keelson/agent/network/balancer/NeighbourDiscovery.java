@@ -4,10 +4,10 @@ import dev.keelson.agent.network.address.InternetChecksum;
 import java.nio.ByteBuffer;
 import java.util.HexFormat;
 
-/** Frames of IPv6's counterpart of ARP (RFC 4861). */
+/** Builds frames of neighbour discovery, IPv6's counterpart of ARP (RFC 4861). */
 final class NeighbourDiscovery {
   private static final byte[] ALL_NODES = HexFormat.of().parseHex("ff020000000000000000000000000001");
-  /** Its last three bytes are those of the address in question. */
+  /** The solicited-node multicast address; its last three bytes are taken from the target address. */
   private static final byte[] SOLICITED_NODE = HexFormat.of().parseHex("ff0200000000000000000001ff000000");
   /** A multicast group's Ethernet address is this, and the group's last four bytes. */
   private static final short MULTICAST = 0x3333;
@@ -16,16 +16,16 @@ final class NeighbourDiscovery {
   private static final int VERSION = 0x6000_0000;
   private static final byte ICMPV6 = 58;
 
-  /** A router would have taken one off. */
+  /** The hop limit that proves that no router has forwarded the packet. */
   private static final byte HOPS = (byte) 255;
 
   private static final byte SOLICITATION = (byte) 135;
   private static final byte ADVERTISEMENT = (byte) 136;
 
-  /** What neighbours know already is to be replaced. */
+  /** The flag that makes neighbours replace their cache entry. */
   private static final int OVERRIDE = 0x2000_0000;
 
-  /** Options with a card's address, in one unit of eight bytes. */
+  /** The headers of the link-layer address options: type, and a length of eight bytes. */
   private static final short SOURCE_CARD = 0x0101;
   private static final short TARGET_CARD = 0x0201;
 
@@ -36,7 +36,7 @@ final class NeighbourDiscovery {
 
   private NeighbourDiscovery() {}
 
-  /** One that nobody has asked for (§7.2.6). */
+  /** Builds an unsolicited advertisement (§7.2.6). */
   static byte[] advertisement(byte[] card, byte[] address) {
     return frame(card, address, ALL_NODES, message(ADVERTISEMENT, OVERRIDE, address, TARGET_CARD, card));
   }

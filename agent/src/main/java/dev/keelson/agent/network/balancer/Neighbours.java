@@ -12,10 +12,10 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Some other machines on a card's network. A node that receives nothing takes every address for abandoned, so it checks
- * with these before it claims one.
+ * A few other machines on an interface's network. To a node that receives nothing, every address looks abandoned, so it
+ * checks that one of these machines responds before it claims an address.
  *
- * @param addresses of one family
+ * @param addresses their IP addresses, all of one family
  */
 record Neighbours(Device.Card card, List<InetAddress> addresses, Tools tools) {
   private static final ObjectMapper JSON = new ObjectMapper();
@@ -25,7 +25,7 @@ record Neighbours(Device.Card card, List<InetAddress> addresses, Tools tools) {
     addresses = List.copyOf(addresses);
   }
 
-  /** The default gateway, and those that the kernel has dealt with: other nodes, a witness, clients. */
+  /** Picks the default gateway and entries of the kernel's neighbour table: other nodes, a witness, clients. */
   static Neighbours of(Device.Card card, Family family, Tools tools) throws IOException, InterruptedException {
     var option = family == Family.IPV4 ? "-4" : "-6";
     var gateways = JSON.readTree(tools.run("ip", "-j", option, "route", "show", "default", "dev", card.name()));
@@ -38,7 +38,7 @@ record Neighbours(Device.Card card, List<InetAddress> addresses, Tools tools) {
         .limit(ADDRESSES_MAX).toList(), tools);
   }
 
-  /** Whether this node receives from any other machine, or has nobody to ask. Blocks for a quarter of a second. */
+  /** Whether any of the machines responds; true if there are none. Blocks for up to a quarter of a second. */
   boolean anyResponds() throws IOException, InterruptedException {
     return new AddressQuery(card, tools).ask(addresses, 1).map(replies -> !replies.isEmpty()).orElse(true);
   }

@@ -9,11 +9,12 @@ import java.util.HexFormat;
 import java.util.Optional;
 
 /**
- * A frame between the successors of an address. One that gets no reply for it asks all machines, and another that does
- * get replies names the holder. So a partition between two nodes does not give the address a second holder.
+ * An Ethernet frame between the standby nodes of an address. A standby whose probe gets no reply broadcasts a request,
+ * and a standby that does get replies responds with the holder. So a partition between two nodes does not give the
+ * address a second holder.
  *
- * @param sender the card that sends the frame
- * @param holder empty in a request
+ * @param sender the sender's MAC address
+ * @param holder the holder's MAC address; empty in a request
  */
 record SecondOpinion(String sender, InetAddress address, Optional<String> holder) {
   private static final HexFormat CARD = HexFormat.ofDelimiter(":");
@@ -30,7 +31,7 @@ record SecondOpinion(String sender, InetAddress address, Optional<String> holder
     return frame(EVERYBODY, sender, address, EVERYBODY);
   }
 
-  /** The response to this request. */
+  /** Builds the response to this request. */
   byte[] response(String responder, String holdingCard) {
     return frame(sender, responder, address, holdingCard);
   }

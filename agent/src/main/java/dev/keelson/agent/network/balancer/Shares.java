@@ -29,14 +29,14 @@ import java.util.stream.Collectors;
 
 /** Decides which node announces which address. All nodes compute the same result without communicating. */
 final class Shares {
-  /** The control plane says so of addresses from its pool; others' balancers announce theirs themselves. */
+  /** The Service condition for addresses from Keelson's pool. Other load balancers announce their own. */
   private static final String ANNOUNCED = "keelson.dev/Announced";
 
   private static final int SUCCESSORS = 2;
 
   private Shares() {}
 
-  /** The addresses of a service that nodes are to announce, as {@link IpSyntax#text} writes them. */
+  /** Returns the service's addresses that nodes must announce, in the form of {@link IpSyntax#text}. */
   static List<String> addresses(Service service) {
     boolean ours = service.status().isTrue(ANNOUNCED) && service.spec().type() == ServiceType.LOAD_BALANCER;
     return ours ? service.status().loadBalancer().ingress().stream()
@@ -45,8 +45,8 @@ final class Shares {
   }
 
   /**
-   * The owner of an address, and then its successors. The order of any two nodes never changes, so when one dies, only
-   * its addresses move, and they move to the node that has stood in.
+   * Returns the owner of an address, and then its successors. The order of any two nodes never changes, so when one
+   * dies, only its addresses move, and they move to the node that has stood in.
    *
    * @param alive names of the nodes that are ready
    */
@@ -58,8 +58,9 @@ final class Shares {
   }
 
   /**
-   * The reports of all nodes, corrected by what this one sees now. Requests need both directions, so each broken path
-   * is listed for both ends. They thus agree on a handover without the API, and also if only one watches the other.
+   * Returns each node's unreachable peers, from the reports of all nodes and this node's current view. Requests need
+   * both directions, so each broken path is listed for both ends. Both ends thus agree on a handover without the API,
+   * and also if only one watches the other.
    */
   static Map<String, Set<String>> brokenPaths(
       Map<String, ? extends Set<String>> reports, String self, Set<String> silent, Set<String> responding) {
@@ -78,9 +79,9 @@ final class Shares {
   }
 
   /**
-   * Those of the nodes that reach an endpoint over the pod network, or all if none does.
+   * Returns the nodes that reach an endpoint over the pod network, or all if none does.
    *
-   * @param unreachable as {@link #brokenPaths} returns them
+   * @param unreachable the result of {@link #brokenPaths}
    */
   static Set<String> reaching(
       Collection<EndpointSlice> slices, Set<String> nodes, Map<String, Set<String>> unreachable) {
@@ -113,8 +114,8 @@ final class Shares {
   }
 
   /**
-   * Nodes with a ready endpoint, or if there is none, with one that still responds while it terminates: packets must
-   * stay on the node where they arrive, so they are sent there.
+   * Returns the nodes with a ready endpoint, or if there is none, with one that still responds while it terminates:
+   * packets must stay on the node where they arrive, so they are sent there.
    */
   private static Set<String> hosts(Collection<EndpointSlice> slices) {
     var ready = hosts(slices, conditions -> conditions.ready().orElse(true));
@@ -132,8 +133,8 @@ final class Shares {
   }
 
   /**
-   * The ready nodes that may announce the address. Where NAT divides the cluster, these are the nodes on the side whose
-   * addresses are most like it, or on the servers' side if that does not decide.
+   * Returns the ready nodes that may announce the address. Where NAT divides the cluster, these are the nodes on the
+   * side whose addresses are most like it, or on the servers' side if that does not decide.
    */
   static Set<String> candidates(String address, Collection<Node> nodes) {
     var ip = InetAddress.ofLiteral(address);
@@ -150,7 +151,7 @@ final class Shares {
         .mapToInt(own -> Arrays.mismatch(own, bytes)).max().orElse(0);
   }
 
-  /** The fields of a node on which the shares depend. */
+  /** Returns the fields of a node on which the shares depend. */
   static List<Object> inputs(Node node) {
     return List.of(isReady(node), NodeIps.router(node), NodeIps.internal(node), PeerReports.inputs(node));
   }

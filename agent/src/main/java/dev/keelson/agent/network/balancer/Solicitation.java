@@ -9,7 +9,7 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.Optional;
 
-/** Frames that ask which card has an address, and their replies: ARP, and IPv6 neighbour discovery. */
+/** Builds ARP requests and IPv6 neighbour solicitations, and parses their replies. */
 final class Solicitation {
   private static final HexFormat CARD = HexFormat.ofDelimiter(":");
   private static final String EVERYBODY = "ff:ff:ff:ff:ff:ff";
@@ -24,13 +24,13 @@ final class Solicitation {
 
   private Solicitation() {}
 
-  /** A card's claim to an address. */
+  /** A reply: the IP address belongs to the MAC address {@code card}. */
   record Reply(InetAddress address, String card) {}
 
   /**
-   * Empty if the card has no IPv6 address to ask from.
+   * Builds a request; empty for an IPv6 target if the interface has no link-local address.
    *
-   * @param holder the card that has replied last, if any: other machines need not see the request then
+   * @param holder the MAC address that replied last, if any; an ARP request then goes only there
    */
   static Optional<byte[]> of(Device.Card from, InetAddress target, Optional<String> holder) {
     var address = target.getAddress();

@@ -7,10 +7,11 @@ import java.util.Optional;
  * instead of time, so a stall of this agent is not mistaken for silence.
  *
  * <p>An address that has never replied may be in another network, so its silence counts only while its owner's pods are
- * unreachable too. A node that receives nothing at all never stands in, nor one whose fellow successor gets replies.
+ * unreachable too. A node never stands in while it receives nothing at all, or while the other successor gets replies.
+ * The lock of {@link AddressProbe} guards all fields.
  */
 final class Standby {
-  /** Unanswered probes in a row, for each place in the line of succession. */
+  /** The number of consecutive unanswered probes before standing in, per place in the line of succession. */
   static final int MISSES = 6;
   /** If two nodes stand in at the same time, the second yields at once, and the first waits for so many replies. */
   static final int REPLIES_OF_RIVAL = 4;
@@ -30,26 +31,26 @@ final class Standby {
     ownerUnreachable = unreachable;
   }
 
-  /** A probe was sent. */
+  /** Records that a probe was sent. */
   void asked() {
     asked = true;
   }
 
-  /** Another node's card has replied. */
+  /** Records a reply from another node's MAC address. */
   void replied(String card) {
     if (replied.isEmpty() || holder.equals(Optional.of(card))) {
       replied = Optional.of(card);
     }
   }
 
-  /** Another successor gets replies from this card. */
+  /** Records that another successor gets replies from this MAC address. */
   void vouched(String card) {
     vouched = Optional.of(card);
   }
 
   /**
    * Whether {@link #judge} needs to know if this node receives anything. That begins one probe before it would stand
-   * in, so the last miss is never one from a time of deafness.
+   * in, so the last miss never dates from a time in which it received nothing.
    */
   boolean dependsOnHearing(int place) {
     return replied.isEmpty() && vouched.isEmpty() && misses + 1 >= MISSES * place - 1;
@@ -59,7 +60,8 @@ final class Standby {
    * Judges the last probe. Returns whether {@link #isActive} has changed.
    *
    * @param place 1 for the owner's first successor
-   * @param ownCard breaks the tie if two nodes take themselves for the first, because one has an outdated view
+   * @param ownCard this node's MAC address; breaks the tie if two nodes believe that they are first, because one has an
+   *     outdated view
    * @param deaf whether this node receives from no machine
    */
   boolean judge(int place, String ownCard, boolean deaf) {
@@ -103,7 +105,7 @@ final class Standby {
     return active;
   }
 
-  /** Whether the holder has missed a probe or a rival has replied, and the next should follow soon. */
+  /** Whether the holder has missed a probe or a rival has replied, and the next probe should follow soon. */
   boolean isSuspicious() {
     return active ? rivalReplies > 0 : misses > 0;
   }
@@ -112,12 +114,12 @@ final class Standby {
     return expectsReplies() && !heardDirectly;
   }
 
-  /** The card for which this node can vouch. Hearsay is not passed on, or two nodes could keep it alive. */
+  /** Returns the holder if this node got its reply directly. Relayed reports could keep a dead holder alive. */
   Optional<String> witnessedHolder() {
     return heardDirectly ? holder() : Optional.empty();
   }
 
-  /** The card that has answered the last probe, or for which another node has vouched. */
+  /** Returns the MAC address that answered the last probe, or for which another node has vouched. */
   Optional<String> holder() {
     return misses == 0 ? holder : Optional.empty();
   }

@@ -96,7 +96,7 @@ public final class VirtualAddressCheck {
         .findFirst();
   }
 
-  /** A server that was killed a moment ago has left it. */
+  /** Whether the entry is the virtual address, as a server that was just killed leaves it behind. */
   private static boolean isHeld(JsonNode entry) {
     return entry.path("valid_life_time").asLong(Long.MAX_VALUE) <= ApiAddress.LIFETIME.toSeconds()
         && entry.path("deprecated").asBoolean(false);
@@ -108,7 +108,7 @@ public final class VirtualAddressCheck {
         && new BigInteger(1, address.getAddress()).add(BigInteger.ONE).getLowestSetBit() >= hostBits;
   }
 
-  /** The MAC address of another machine that has the address. A datagram makes the kernel ask for it. */
+  /** Returns the MAC address of another machine that has the address. A datagram makes the kernel resolve it. */
   static Optional<String> user(String address, String device) throws InterruptedException {
     try (var socket = new DatagramSocket()) {
       Tools.HERE.run("ip", "neigh", "flush", "to", address, "dev", device);

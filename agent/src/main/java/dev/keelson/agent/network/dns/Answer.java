@@ -20,12 +20,12 @@ sealed interface Answer {
   /** There is no such name. */
   record Missing() implements Answer {}
 
-  /** It is an alias for another name, which another server may know. */
+  /** The name is a CNAME, whose target may need an upstream server. */
   record Alias(Record record, Name target) implements Answer {}
 
   /** The services are not known yet, or DNS cannot express the records: the API allows labels that are too long. */
   record Failed() implements Answer {}
 
-  /** Not a name of the cluster. */
+  /** The name is outside the cluster's zone. */
   record Foreign() implements Answer {}
 }

@@ -20,7 +20,10 @@ import java.util.random.RandomGenerator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The DNS server for the pods of this node, over UDP and TCP. */
+/**
+ * The DNS server for the pods of this node, over UDP and TCP. The thread "dns records" updates the records, a
+ * {@link DatagramServer} serves UDP, and each TCP connection has its own thread.
+ */
 public final class ClusterDns implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(ClusterDns.class);
 
@@ -56,8 +59,8 @@ public final class ClusterDns implements AutoCloseable {
    * port, it reads them first, because that server has better answers. When the feed ends, it continues with the
    * records that it has.
    *
-   * @param upstreams the servers for all other names, in the order in which they are asked
-   * @param feed written by {@link RecordFeed#write}
+   * @param upstreams the servers for all other names, in the order in which they are tried
+   * @param feed the stream written by {@link RecordFeed#write}
    * @throws IOException if the address is in use, or the feed ends while another server has the port
    */
   public static ClusterDns start(InetSocketAddress address, String domain, Supplier<List<InetSocketAddress>> upstreams,
@@ -104,12 +107,11 @@ public final class ClusterDns implements AutoCloseable {
     }
   }
 
-  /** Completes when it knows all services. */
+  /** Completes when the server knows all services. */
   public CompletableFuture<Void> ready() {
     return records.complete();
   }
 
-  /** Where it answers. */
   public InetSocketAddress address() {
     return (InetSocketAddress) ports.connections().getLocalSocketAddress();
   }

@@ -14,7 +14,7 @@ import java.util.concurrent.Semaphore;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Answers DNS queries over UDP. One thread receives them; those for other servers wait in threads of their own. */
+/** Answers DNS queries over UDP on the thread "dns". Each forwarded query waits on a thread of its own. */
 final class DatagramServer {
   private static final Logger LOG = LoggerFactory.getLogger(DatagramServer.class);
   private static final int DATAGRAM_MAX = 4_096;
@@ -91,7 +91,7 @@ final class DatagramServer {
     channel.send(ByteBuffer.wrap(answer), client);
   }
 
-  /** Work that waits for others. */
+  /** Work that waits for an upstream server. */
   private interface Waiting {
     void run() throws IOException;
   }
@@ -114,7 +114,7 @@ final class DatagramServer {
     });
   }
 
-  /** Answers the queries that have arrived, and closes the port. A client would wait 5 s for a lost one. Any thread. */
+  /** Answers the queued queries, and closes the port. A client would wait 5 s for a lost query. Thread-safe. */
   void drain(Duration limit) throws IOException {
     draining = true;
     selector.wakeup();

@@ -19,11 +19,7 @@ public final class DnsProbe {
 
   private DnsProbe() {}
 
-  /**
-   * Returns if cluster DNS has answered.
-   *
-   * @throws java.net.SocketTimeoutException if no server has answered in time
-   */
+  /** Sends one query, and throws unless cluster DNS responds in time. */
   public static void query(DatagramSocket socket, InetSocketAddress server, String domain, Duration timeout)
       throws IOException {
     var wire = question(domain);

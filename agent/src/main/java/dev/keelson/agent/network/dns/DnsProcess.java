@@ -48,7 +48,7 @@ public final class DnsProcess implements AutoCloseable {
   private final AtomicReference<Optional<Thread>> feeder = new AtomicReference<>(Optional.empty());
   private final AtomicReference<Optional<Process>> server = new AtomicReference<>(Optional.empty());
   private final Worker supervisor = Workers.SYSTEM.named("dns process").onPlatformThread().build(this::supervise);
-  /** Counts the attempts that have ended since a server last began to answer. Only the worker uses it. */
+  /** The number of exits since a server last started listening. Only the worker uses it. */
   private int exits;
 
   private DnsProcess(DnsSettings settings, Class<?> main, Path handover, ServiceBook services, PartHealth health) {
@@ -64,7 +64,7 @@ public final class DnsProcess implements AutoCloseable {
    *
    * @param main the class whose main method calls {@link DnsProgram#run}
    * @param handover the Unix socket by which a server tells its predecessor to exit
-   * @param services closed by the caller
+   * @param services the services; the caller closes them
    */
   public static DnsProcess start(DnsSettings settings, Class<?> main, Path handover, ServiceBook services,
       PartHealth health) {
@@ -78,7 +78,7 @@ public final class DnsProcess implements AutoCloseable {
     return listening;
   }
 
-  /** Completes when it also knows all services. */
+  /** Completes when that server also knows all services. */
   public CompletableFuture<Void> ready() {
     return ready;
   }
@@ -93,7 +93,7 @@ public final class DnsProcess implements AutoCloseable {
     return Next.after(RESTARTS.after(exits));
   }
 
-  /** Returns when a server exits that has answered; throws if it never did. */
+  /** Runs one server until it exits. Throws if it never started listening. */
   private void run() throws IOException, InterruptedException {
     claimAddress();
     Files.createDirectories(handover.getParent());
@@ -132,7 +132,7 @@ public final class DnsProcess implements AutoCloseable {
     LOG.warn("Restarting DNS because {}", exit);
   }
 
-  /** On the loopback device, so that pods find the address on their own node and it is announced to no other. */
+  /** Adds the DNS address to the loopback device, so that pods reach it on their own node and it is not announced. */
   private void claimAddress() throws ToolFailure, InterruptedException {
     var address = settings.address().getAddress();
     if (!address.isLoopbackAddress()) {
@@ -140,7 +140,7 @@ public final class DnsProcess implements AutoCloseable {
     }
   }
 
-  /** In a session and a scope of its own, so that a signal to the agent's process group or unit does not reach it. */
+  /** Returns a command line with its own session and scope, out of reach of signals to the agent's group or unit. */
   private String[] command() {
     var java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
     var words = Stream.of(List.of("env", "CLASSPATH=" + System.getProperty("java.class.path"), "setsid", java),
@@ -153,11 +153,11 @@ public final class DnsProcess implements AutoCloseable {
     close();
     do {
       server.get().ifPresent(process -> process.toHandle().destroy());
-      DnsRemoval.stop(main, handover); // also that of an earlier agent, and one that hangs
+      DnsRemoval.stop(main, handover); // also an earlier agent's server, and a hung one
     } while (!supervisor.awaitEnd(STOP_PERIOD));
   }
 
-  /** The server continues with the records that it has. */
+  /** Stops supervising. The server keeps running with its current records. */
   @Override
   public void close() {
     supervisor.cancel();

@@ -19,27 +19,27 @@ import java.time.InstantSource;
 import java.util.List;
 
 /**
- * The process that serves DNS. It outlives the agent that has started it, and exits when the server of the next agent
- * has taken over. Its standard input is the {@link RecordFeed}.
+ * The main program of the DNS server's process. It outlives the agent that has started it, and exits when the server of
+ * the next agent has taken over. Its standard input is the {@link RecordFeed}.
  */
 public final class DnsProgram {
-  /** The line of output which says that the server answers. */
+  /** The output line that reports that the server is listening. */
   static final String LISTENING = "listening";
-  /** The line of output which says that it also knows all services. */
+  /** The output line that reports that the server knows all services. */
   static final String READY = "ready";
   private static final Duration EXIT_GRACE = Duration.ofSeconds(1);
 
   private DnsProgram() {}
 
-  /** The arguments of {@link #run}. */
+  /** Returns the arguments for {@link #run}. */
   static List<String> arguments(DnsSettings settings, Path handover) {
     return List.of(handover.toString(), settings.domain(), settings.address().getAddress().getHostAddress(),
         Integer.toString(settings.address().getPort()), settings.resolvers().path());
   }
 
-  /** Returns when a successor has taken over. */
+  /** Serves DNS until a successor has taken over. */
   public static void run(Class<?> main, String[] args, InstantSource clock) {
-    // Half a server would go unnoticed. After an exit, the agent starts a new one.
+    // A server with a dead thread would go unnoticed. After an exit, the agent starts a new one.
     Thread.setDefaultUncaughtExceptionHandler((_, failure) -> exit(failure));
     var handover = Path.of(args[0]);
     var predecessors = DnsRemoval.servers(main, handover);

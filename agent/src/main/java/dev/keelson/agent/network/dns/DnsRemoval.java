@@ -17,19 +17,19 @@ import java.util.List;
 public final class DnsRemoval {
   private DnsRemoval() {}
 
-  /** Also finds a server that does not listen at the handover socket yet. */
+  /** Kills the DNS servers, including one that does not listen at the handover socket yet. */
   public static void stop(Class<?> main, Path handover) throws IOException, InterruptedException {
     MachineProcesses.terminate(servers(main, handover), Duration.ZERO);
     Files.deleteIfExists(handover);
   }
 
-  /** Other than this process. */
+  /** Returns the DNS server processes other than this one. */
   static List<ProcessHandle> servers(Class<?> main, Path handover) {
     var start = List.of(main.getName(), handover.toString());
     return MachineProcesses.find(words -> Collections.indexOfSubList(words, start) >= 0);
   }
 
-  /** Takes these addresses from the loopback device, if it has them. */
+  /** Removes these addresses from the loopback device, if it has them. */
   public static void release(Tools tools, Collection<String> addresses) throws IOException, InterruptedException {
     for (var local : new ObjectMapper().readTree(tools.run("ip", "-j", "addr", "show", "dev", "lo"))
         .findValuesAsText("local")) {

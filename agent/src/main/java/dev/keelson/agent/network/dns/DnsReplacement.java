@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 
-/** Whether DNS pods, such as CoreDNS, get the queries: a service has the DNS address, and endpoints. Any thread. */
+/** Detects whether pods such as CoreDNS serve DNS: a service with endpoints has the DNS address. Thread-safe. */
 public final class DnsReplacement implements BooleanSupplier {
   private final ServiceBook services;
   private final Set<ObjectKey> owners = ConcurrentHashMap.newKeySet();

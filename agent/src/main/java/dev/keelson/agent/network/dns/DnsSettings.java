@@ -9,13 +9,13 @@ import java.net.InetSocketAddress;
 /**
  * Settings of a node's DNS server.
  *
- * @param address at which the server listens; the IP address is added to the loopback device
- * @param domain of the cluster, usually {@code cluster.local}
+ * @param address the address at which the server listens; the IP address is added to the loopback device
+ * @param domain the cluster domain, usually {@code cluster.local}
  * @param resolvers names the servers to which queries for all other names are forwarded
- * @param tools run where the node's network is
+ * @param tools runs programs in the node's network namespace
  */
 public record DnsSettings(InetSocketAddress address, String domain, NodeResolvers resolvers, Tools tools) {
-  /** For the machine on which this process runs. The service proxy redirects queries to the port. */
+  /** Returns the settings for this machine. The service proxy redirects queries to the server's port. */
   public static DnsSettings of(String address, String domain, NodeResolvers resolvers) {
     return new DnsSettings(new InetSocketAddress(InetAddress.ofLiteral(address), KubeletNodes.DNS_PORT), domain,
         resolvers, Tools.HERE);

@@ -36,7 +36,8 @@ public final class DnsSwitch implements AutoCloseable {
   /**
    * Starts nothing yet. See {@link DnsProcess#start} for the other parameters.
    *
-   * @param marker exists while DNS is disabled, because the next agent decides before an API server has answered
+   * @param marker a file that exists while DNS is disabled, because the next agent decides before an API server has
+   *     answered
    */
   public DnsSwitch(DnsSettings settings, Class<?> main, Path handover, Path marker, ServiceBook services,
       PartHealth health) {
@@ -48,7 +49,7 @@ public final class DnsSwitch implements AutoCloseable {
     this.health = health;
   }
 
-  /** Continues as the last agent ended, and returns whether that is with a server. Call it before {@link #set}. */
+  /** Restores the previous agent's setting, and returns whether DNS is on. Must precede {@link #set}. */
   public boolean resume() {
     boolean on = !Files.exists(marker);
     if (on) {
@@ -58,7 +59,7 @@ public final class DnsSwitch implements AutoCloseable {
     return on;
   }
 
-  /** Completes when the change is applied, which is never after {@link #close}. Any thread. */
+  /** Turns DNS on or off. The result completes when that is done, but never after {@link #close}. Thread-safe. */
   public Future<?> set(boolean on) {
     var change = new FutureTask<>(() -> apply(on), on);
     changes.post(change::run);
@@ -118,7 +119,7 @@ public final class DnsSwitch implements AutoCloseable {
     return ready;
   }
 
-  /** A server continues with the records that it has. */
+  /** Stops the worker. A server keeps running with its current records. */
   @Override
   public void close() {
     changes.cancel();

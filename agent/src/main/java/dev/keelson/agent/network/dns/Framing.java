@@ -9,7 +9,7 @@ import java.util.Optional;
 final class Framing {
   private Framing() {}
 
-  /** Empty at the end. */
+  /** Returns the next message; empty at the end of the stream. */
   static Optional<byte[]> read(InputStream stream) throws IOException {
     int high = stream.read();
     int low = stream.read();

@@ -14,10 +14,10 @@ import java.util.stream.Stream;
 /**
  * An endpoint that has its own name below the name of its service.
  *
- * @param name that the pod asked for, or its address with dashes
+ * @param name the pod's hostname, or its address with dashes
  */
 record Host(String name, InetAddress address, List<Port> ports) {
-  /** A port by which services are found. */
+  /** A port for SRV records. */
   record Port(String name, String protocol, int number) {
     private static final int NUMBER_MAX = 65_535;
 
@@ -44,7 +44,7 @@ record Host(String name, InetAddress address, List<Port> ports) {
     }
   }
 
-  /** Empty if the endpoint has no IP address. */
+  /** Returns empty if the endpoint has no IP address. */
   static Optional<Host> of(Endpoint endpoint, List<Port> ports) {
     return endpoint.addresses().stream().findFirst().flatMap(IpSyntax::parse).map(address -> new Host(
         endpoint.hostname().orElse(IpSyntax.text(address).replace('.', '-').replace(':', '-')), address, ports));

@@ -10,7 +10,7 @@ import java.nio.channels.DatagramChannel;
 
 /** Opens the same port for UDP and TCP: clients repeat a query over TCP when the response is too long for UDP. */
 record Ports(DatagramChannel datagrams, ServerSocket connections) implements AutoCloseable {
-  /** Where any port will do, one that is free for both is soon found. */
+  /** The number of attempts to find an ephemeral port that is free for both protocols. */
   private static final int TRIES_MAX = 100;
 
   /** Whether a server, such as that of an earlier agent, has the UDP port. */

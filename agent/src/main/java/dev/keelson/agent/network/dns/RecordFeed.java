@@ -47,7 +47,7 @@ public final class RecordFeed {
     } catch (InterruptedException ending) {
       Thread.currentThread().interrupt();
     } catch (IOException | ExecutionException gone) {
-      // The server has exited. Whoever started it reports that.
+      // The server has exited. DnsProcess reports that.
     } finally {
       silence.run();
     }
@@ -98,7 +98,7 @@ public final class RecordFeed {
   }
 
   /**
-   * Applies the next change to the records. Returns false at the mark that ends the first services.
+   * Applies the next change to the records. Returns false at the mark that follows the initial services.
    *
    * @throws EOFException if the agent has exited; a change that it wrote in part is not applied
    */

@@ -18,16 +18,16 @@ import org.xbill.DNS.Record;
 import org.xbill.DNS.Section;
 import org.xbill.DNS.Type;
 
-/** Answers a DNS query, both as bytes. */
+/** Parses DNS queries and builds their responses. Thread-safe. */
 final class Responder {
   private static final Logger LOG = LoggerFactory.getLogger(Responder.class);
-  /** What fits where a client says nothing (RFC 1035), and what travels in one piece anywhere (DNS flag day). */
+  /** The UDP size limit without EDNS (RFC 1035), and the largest that avoids fragmentation (DNS flag day). */
   private static final int DATAGRAM_USUAL = 512;
   private static final int DATAGRAM_MAX = 1_232;
 
   private static final int HEADER_BYTES = 12;
 
-  /** Two services that stand for each other have no end. */
+  /** Limits a CNAME chain, because two services may refer to each other. */
   private static final int ALIASES_MAX = 8;
 
   private final Zone zone;
@@ -40,9 +40,9 @@ final class Responder {
     this.random = random;
   }
 
-  /** A question that could be read. */
+  /** A parsed query, with the result of its lookup in the cluster's zone. */
   record Question(Message message, Record record, Answer answer) {
-    /** Whether another server has to be asked. */
+    /** Whether the query may need an upstream server. */
     boolean takesTime() {
       return answer instanceof Answer.Foreign || answer instanceof Answer.Alias;
     }
@@ -52,15 +52,15 @@ final class Responder {
     }
   }
 
-  /** What is wrong with a question is its answer already; what is no question gets none. */
+  /** The result of parsing a message. */
   sealed interface Read {
-    /** It is to be answered. */
+    /** A valid query. */
     record Asked(Question question) implements Read {}
 
-    /** This is the answer. */
+    /** An invalid or unsupported query, with its error response. */
     record Wrong(Message answer) implements Read {}
 
-    /** Must not be answered: two servers would send messages to each other forever. */
+    /** Not a query. It gets no response, or two servers could send messages to each other forever. */
     record Noise() implements Read {}
   }
 
@@ -88,7 +88,7 @@ final class Responder {
         zone.find(question.get().getName(), question.get().getType())));
   }
 
-  /** The question's own id and nothing else. */
+  /** Builds an error response that contains only the query's ID and the code. */
   private static Message bare(byte[] wire, int code) {
     var message = new Message(((wire[0] & 0xff) << 8) | (wire[1] & 0xff));
     message.getHeader().setFlag(Flags.QR);
@@ -96,7 +96,7 @@ final class Responder {
     return message;
   }
 
-  /** Waits if {@link Question#takesTime}. */
+  /** Builds the response. Blocks if {@link Question#takesTime}. */
   byte[] answer(Question question, boolean datagram) {
     int offered = Optional.ofNullable(question.message().getOPT()).map(OPTRecord::getPayloadSize).orElse(0);
     int sizeMax = datagram ? Math.clamp(offered, DATAGRAM_USUAL, DATAGRAM_MAX) : Message.MAXLENGTH;
@@ -149,7 +149,7 @@ final class Responder {
     }
   }
 
-  /** Many clients take the first address. */
+  /** Shuffles the records, because many clients use the first address. */
   private List<Record> shuffled(List<Record> records) {
     if (records.size() < 2) {
       return records;

@@ -17,18 +17,18 @@ import org.xbill.DNS.Rcode;
 import org.xbill.DNS.Record;
 import org.xbill.DNS.Section;
 
-/** Caches the responses of upstream servers briefly, and counts their TTLs down. Any thread. */
+/** Caches the responses of upstream servers briefly, and counts their TTLs down. Thread-safe. */
 final class ResponseCache {
-  /** As in CoreDNS' usual configuration; the TTLs of a response may be shorter. */
+  /** The longest time in the cache, as in CoreDNS' usual configuration. A response's TTLs may shorten it. */
   private static final long SECONDS_MAX = 30;
 
-  /** At half a kilobyte each: 5 MB. */
+  /** Takes about 5 MB, at half a kilobyte per entry. */
   private static final int ENTRIES_MAX = 10_000;
 
   /** Responses over TCP may have 64 KB, and any pod can ask for thousands of them. */
   private static final int BYTES_MAX = 1_232;
 
-  /** Between the name of a record and its TTL. */
+  /** The bytes between a record's name and its TTL. */
   private static final int TYPE_AND_CLASS_BYTES = 4;
 
   private final InstantSource clock;

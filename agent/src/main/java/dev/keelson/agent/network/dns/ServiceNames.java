@@ -13,8 +13,8 @@ import java.util.List;
 /**
  * The names and addresses of one service.
  *
- * @param addresses of the cluster; none when it is headless
- * @param alias another name for which it stands, or empty
+ * @param addresses the cluster IPs; none for a headless service
+ * @param alias the {@code externalName}, or empty
  * @param hosts endpoints that are ready, or count as such
  */
 record ServiceNames(List<InetAddress> addresses, String alias, List<Host.Port> ports, List<Host> hosts) {
@@ -34,7 +34,7 @@ record ServiceNames(List<InetAddress> addresses, String alias, List<Host.Port> p
     return new ServiceNames(addresses, alias, Host.Port.all(service), hosts);
   }
 
-  /** The same with some of its hosts only, each by itself as those of a headless one. */
+  /** Returns a headless service with only these hosts. */
   ServiceNames of(List<Host> some) {
     return new ServiceNames(List.of(), "", ports, some);
   }
@@ -43,7 +43,7 @@ record ServiceNames(List<InetAddress> addresses, String alias, List<Host.Port> p
     return addresses.isEmpty() && alias.isEmpty();
   }
 
-  /** The addresses that clients of the service connect to. */
+  /** Returns the addresses that clients of the service connect to. */
   List<InetAddress> destinations() {
     return isHeadless() ? hosts.stream().map(Host::address).distinct().toList() : addresses;
   }

@@ -10,7 +10,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.Future;
 
-/** The services by name, and the names that belong to each address. One thread writes, any thread may read. */
+/** Indexes services by name, and names by address. The thread "dns records" writes; any thread may read. */
 final class ServiceRecords {
   private final Map<String, Map<String, ServiceNames>> services = new ConcurrentHashMap<>();
   private final Map<InetAddress, Set<String>> owners = new ConcurrentHashMap<>();
@@ -69,7 +69,7 @@ final class ServiceRecords {
     return services.containsKey(namespace);
   }
 
-  /** Names relative to the domain of services; none for an unknown address. */
+  /** Returns an address's names, relative to the domain of services; none if it is unknown. */
   Set<String> owners(InetAddress address) {
     return owners.getOrDefault(address, Set.of());
   }

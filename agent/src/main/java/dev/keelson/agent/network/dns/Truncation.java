@@ -8,11 +8,11 @@ import org.xbill.DNS.Record;
 import org.xbill.DNS.Section;
 
 /**
- * Fits a response into a size. The library drops whole sets of records, which leaves resolvers that never retry over
- * TCP without any address; this keeps as many records as fit.
+ * Truncates a response to a size limit. The library drops whole sets of records, which leaves resolvers that never
+ * retry over TCP without any address; this keeps as many records as fit.
  */
 final class Truncation {
-  /** A compressed name, type, class, TTL and length. */
+  /** The size of the smallest record: a compressed name, type, class, TTL and length. */
   private static final int RECORD_BYTES_MIN = 12;
 
   private Truncation() {}

@@ -14,8 +14,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The name servers that the node's {@code resolv.conf} has now. The file is read when a query needs it, at most once a
- * second: unlike a watch, that follows any chain of symbolic links and costs nothing at rest. Any thread.
+ * Supplies the current name servers of the node's {@code resolv.conf}. The file is read when a query needs it, at most
+ * once a second: unlike a watch, that follows any chain of symbolic links and costs nothing at rest. Thread-safe.
  */
 final class UpstreamServers implements Supplier<List<InetSocketAddress>> {
   private static final Logger LOG = LoggerFactory.getLogger(UpstreamServers.class);
@@ -49,7 +49,7 @@ final class UpstreamServers implements Supplier<List<InetSocketAddress>> {
     return servers;
   }
 
-  /** Resolvers skip what is not an address, or is one on a missing device. */
+  /** Skips, as resolvers do, an entry that is not an address or that names a missing device. */
   private static Stream<InetSocketAddress> parse(String server) {
     try {
       return Stream.of(new InetSocketAddress(InetAddress.ofLiteral(server), PORT));

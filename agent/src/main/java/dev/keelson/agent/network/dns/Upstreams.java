@@ -25,11 +25,11 @@ import org.xbill.DNS.OPTRecord;
 import org.xbill.DNS.Record;
 import org.xbill.DNS.Section;
 
-/** Forwards queries for other names to the node's DNS servers, and caches their responses briefly. Calls block. */
+/** Forwards queries outside the cluster's zone to the node's DNS servers, and caches the responses. Thread-safe. */
 final class Upstreams {
   private static final Logger LOG = LoggerFactory.getLogger(Upstreams.class);
 
-  /** Resolvers of clients give up after 5 s. */
+  /** The timeout for each attempt. Clients' resolvers give up after 5 s. */
   private static final Duration PATIENCE = Duration.ofSeconds(2);
 
   /** How long a server that did not respond is tried last, so that not every query waits for its timeout. */
@@ -68,10 +68,10 @@ final class Upstreams {
     this.cache = new ResponseCache(clock);
   }
 
-  /** Empty if no server responds. The client must get an error soon, because it may have another server to ask. */
+  /** Blocks for a response; empty if no server responds. Gives up soon, because the client may have another server. */
   Optional<Message> ask(Record question, Dnssec dnssec) {
     var current = servers.get();
-    // With the servers, because those of another network may know other names.
+    // The key includes the servers, because those of another network may know other names.
     var key = question.getType() + " " + question.getName().canonicalize() + " " + dnssec.wanted() + " "
         + dnssec.unchecked() + " " + current.hashCode();
     var known = cache.find(key);
@@ -112,7 +112,7 @@ final class Upstreams {
     return answer.getHeader().getFlag(Flags.TC) ? byConnection(server, query) : answer;
   }
 
-  /** A new socket for each query, so that an attacker would have to guess its port too. */
+  /** Uses a new socket for each query, so that an attacker would have to guess its port too. */
   private static Message byDatagram(InetSocketAddress server, Message query) throws IOException {
     try (var socket = new DatagramSocket()) {
       socket.connect(server);

@@ -25,9 +25,9 @@ import org.xbill.DNS.TXTRecord;
 import org.xbill.DNS.TextParseException;
 import org.xbill.DNS.Type;
 
-/** Answers queries for names of the cluster from the current {@link ServiceRecords}. */
+/** Answers queries for names of the cluster from the current {@link ServiceRecords}. Thread-safe. */
 final class Zone {
-  /** As in CoreDNS. It is short because endpoints change often. */
+  /** The same TTL as in CoreDNS. It is short because endpoints change often. */
   private static final long TTL_SECONDS = 5;
 
   /** The total weight, which is divided among the SRV records of a response. */
@@ -41,11 +41,7 @@ final class Zone {
   private final InetAddress address;
   private final ServiceRecords serviceRecords;
 
-  /**
-   * For one cluster.
-   *
-   * @param address of this server
-   */
+  /** @param address this server's IP address */
   Zone(String domain, InetAddress address, ServiceRecords serviceRecords) {
     this.domain = name(domain.endsWith(".") ? domain : domain + ".");
     this.server = below("ns.dns");
@@ -68,7 +64,7 @@ final class Zone {
   Answer find(Name name, int type) {
     try {
       return lookUp(name, type);
-    } catch (RuntimeException inexpressible) { // No query may end the server.
+    } catch (RuntimeException inexpressible) { // No query may crash the server.
       return new Answer.Failed();
     }
   }
@@ -84,17 +80,17 @@ final class Zone {
     return REVERSE.matcher(name.toString()).matches() ? reverse(name, type) : new Answer.Foreign();
   }
 
-  /** The SOA record of a negative answer, with the time for which it may be cached. */
+  /** Returns the SOA record of a negative answer, with the time for which it may be cached. */
   Record authority() {
     return new SOARecord(
         domain, DClass.IN, TTL_SECONDS, server, below("hostmaster"), 1, 7200, 1800, 86400, TTL_SECONDS);
   }
 
-  /** The labels come from the right. */
+  /** Looks up a name by its labels below the cluster domain, from right to left. */
   private Answer find(Name name, int type, List<String> labels) {
     return switch (labels.isEmpty() ? "" : labels.getFirst()) {
       case "" -> apex(type);
-      // Clients cache a denial, and repeat a query that has failed.
+      // SERVFAIL until all services are known: clients cache NXDOMAIN, but repeat a failed query.
       case "svc" -> serviceRecords.isComplete() ? service(name, type, labels) : new Answer.Failed();
       case "pod" -> pod(name, type, labels);
       case "dns-version" -> labels.size() > 1 ? new Answer.Missing()
@@ -136,8 +132,9 @@ final class Zone {
   }
 
   /**
-   * A headless service has no name while no endpoint is ready: so Kubernetes' specification wants it (§ 2.4.1). As with
-   * CoreDNS, its own name leads to all ports; by this, members of a StatefulSet find each other.
+   * Answers for the service's own name. A headless service without ready endpoints has no name (Kubernetes DNS
+   * specification, § 2.4.1). As in CoreDNS, an SRV query returns all ports; members of a StatefulSet find each other
+   * that way.
    */
   private Answer itself(Name name, int type, ServiceNames service, List<String> labels) {
     var destinations = service.destinations();
@@ -155,7 +152,7 @@ final class Zone {
   private Answer host(Name name, int type, ServiceNames service, List<String> labels) {
     var label = labels.get(3);
     if (label.equals("_tcp") || label.equals("_udp") || label.equals("_sctp")) {
-      return Answer.Known.of(List.of()); // Names below it may be there.
+      return Answer.Known.of(List.of()); // Names below it may exist.
     }
     var hosts = service.hosts().stream().filter(host -> host.name().equals(label)).toList();
     if (hosts.isEmpty()) {
@@ -178,7 +175,7 @@ final class Zone {
     return type == Type.SRV || type == Type.ANY ? found : Answer.Known.of(List.of());
   }
 
-  /** Where ports of a service are: at each host of a headless one, else at its own name. */
+  /** Returns SRV records that point to each host of a headless service, or otherwise to the service's name. */
   private Answer.Known ports(Name name, ServiceNames service, List<String> labels, Predicate<Host.Port> wanted) {
     var base = labels.get(2) + "." + labels.get(1) + ".svc";
     var all = service.isHeadless()
@@ -200,7 +197,7 @@ final class Zone {
 
   private record Target(Name name, int port) {}
 
-  /** {@code 10-244-1-2.NAMESPACE.pod}: whoever knows the address knows the name, so it is not looked up. */
+  /** Answers for {@code 10-244-1-2.NAMESPACE.pod}. The name contains the address, so no pod is looked up. */
   private static Answer pod(Name name, int type, List<String> labels) {
     if (labels.size() < 3) {
       return Answer.Known.of(List.of());

@@ -13,11 +13,11 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Detects that chains were changed, without starting a program. A state is an opaque text that differs after a change,
- * or empty if there is no such chain. One thread.
+ * or empty if there is no such chain. Only the worker of a {@link RuleSync} uses an instance.
  */
 public final class ChainStates {
   private static final Logger LOG = LoggerFactory.getLogger(ChainStates.class);
-  /** Equal to itself, so that only the periodic rewrite is left where the kernel cannot be queried. */
+  /** The state while the kernel cannot be queried. It never differs, so only the periodic rewrite repairs rules. */
   private static final Optional<String> UNKNOWN = Optional.of("unknown");
 
   private final Tools tools;
@@ -33,7 +33,7 @@ public final class ChainStates {
     this.tools = tools;
   }
 
-  /** Of a chain of nftables or iptables-nft. */
+  /** Returns the state of a chain of nftables or iptables-nft. */
   public Optional<String> of(Chain chain) {
     try {
       if (netfilter == null) {
@@ -53,7 +53,7 @@ public final class ChainStates {
     }
   }
 
-  /** Of a whole table of iptables-legacy. */
+  /** Returns the state of a whole table of iptables-legacy. */
   public Optional<String> ofLegacy(Family family, String table) {
     try {
       return tools.inside(() -> Netfilter.legacyTable(family == Family.IPV6, table));

@@ -1,11 +1,11 @@
 package dev.keelson.agent.network.firewall;
 
 /**
- * A named set or map. Its elements change often, the chains that use it hardly ever.
+ * A named nftables set or map. Its elements change often, the chains that use it hardly ever.
  *
- * @param kind how {@code nft} calls such a thing
- * @param type of its elements; ADDRESS stands for one of the table's family
- * @param filledByPackets whether the kernel itself adds elements, which a rewrite has to leave there
+ * @param kind {@code set} or {@code map}
+ * @param type the element type; ADDRESS stands for the address type of the table's family
+ * @param filledByPackets whether the kernel itself adds elements, which a rewrite must keep
  */
 public record Container(String kind, String type, boolean filledByPackets) {
   public static Container map(String type) {
@@ -16,7 +16,7 @@ public record Container(String kind, String type, boolean filledByPackets) {
     return new Container("set", type, false);
   }
 
-  /** Packets add to it, and time removes. */
+  /** Returns a dynamic set: rules add its elements, and they expire after a timeout. */
   public static Container memory(String type) {
     return new Container("set", type + "; flags dynamic, timeout", true);
   }

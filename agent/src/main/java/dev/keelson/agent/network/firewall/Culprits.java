@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 
 /**
  * Finds by bisection the objects whose rules the kernel refuses. A transaction fails as a whole, and its error does not
- * say which object caused it.
+ * say which object caused it. Each search has its own instance, on the caller's thread.
  */
 public final class Culprits<K> {
   private final Trial<K> trial;
@@ -29,7 +29,7 @@ public final class Culprits<K> {
   /**
    * Returns the objects to leave out, each with its error.
    *
-   * @param objects of two whose rules fail only together, the later one is left out
+   * @param objects the candidates; if the rules of two fail only together, the later one is left out
    * @throws ToolFailure if even the rules without any object fail, so that no object is to blame
    */
   public static <K> Map<K, String> find(List<K> objects, Trial<K> trial) throws ToolFailure, InterruptedException {
@@ -41,14 +41,14 @@ public final class Culprits<K> {
     return culprits.causes;
   }
 
-  /** The candidates whose rules pass beside those of {@code base}, and if {@code together}, beside each other. */
+  /** Returns the candidates whose rules pass with those of {@code base} and, if {@code together}, with each other. */
   private List<K> accepted(List<K> base, List<K> candidates, boolean together)
       throws ToolFailure, InterruptedException {
     if (candidates.isEmpty() || failure(joined(base, candidates)).isEmpty()) {
       return candidates;
     }
     if (candidates.size() == 1) {
-      // A failure that passes, such as a lack of memory, must not be blamed on an object.
+      // A transient failure, such as a lack of memory, must not be blamed on an object.
       trial.run(base);
       var cause = failure(joined(base, candidates));
       cause.ifPresent(text -> causes.put(candidates.getFirst(), text));

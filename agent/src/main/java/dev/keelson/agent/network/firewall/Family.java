@@ -15,7 +15,7 @@ public enum Family {
     this.type = type;
   }
 
-  /** Of an address or a network. */
+  /** Returns the family of an address or a CIDR. */
   public static Family of(String address) {
     return address.indexOf(':') < 0 ? IPV4 : IPV6;
   }
@@ -24,12 +24,12 @@ public enum Family {
     return address instanceof Inet4Address ? IPV4 : IPV6;
   }
 
-  /** How nftables calls a table of the family, and the header of a packet. */
+  /** Returns nftables' name for the family's tables and packet header. */
   public String ip() {
     return ip;
   }
 
-  /** How nftables calls an address. */
+  /** Returns nftables' type of an address. */
   String type() {
     return type;
   }

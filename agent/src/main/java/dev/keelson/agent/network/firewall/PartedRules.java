@@ -9,9 +9,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The rules of a table that many owners need, each a part of them. So a change costs as much as the parts that change,
- * however many others there are. If two owners put a key into the same map, the first one's value counts, in the order
- * of the owners. One thread.
+ * Combines the rules of one table from parts that belong to different owners. The cost of a change depends only on the
+ * parts that change. If two owners put the same key into a map, the value of the owner that sorts first counts. Only
+ * the worker of a {@link RuleSync} uses an instance.
  */
 public final class PartedRules<K extends Comparable<K>> {
   private final RuleSet frame;
@@ -21,7 +21,7 @@ public final class PartedRules<K extends Comparable<K>> {
 
   private record Claim<K>(K owner, String value) {}
 
-  /** What all who need it need alike. */
+  /** Reference-counted chains or sets, which are the same for all owners that use them. */
   private static final class Shared<V> {
     private record Counted<V>(V value, int owners) {}
 
@@ -41,12 +41,12 @@ public final class PartedRules<K extends Comparable<K>> {
     }
   }
 
-  /** Nobody's part yet. The frame is always there; no part has a chain or set of the same name. */
+  /** @param frame the rules that always exist; no part may have a chain or set of the same name */
   public PartedRules(RuleSet frame) {
     this.frame = frame;
   }
 
-  /** Adds a part; its owner has none. */
+  /** Adds the part of an owner that has none yet. */
   public void add(K owner, RuleSet part) {
     part.containers().forEach(containers::add);
     part.chains().forEach(chains::add);
@@ -77,7 +77,7 @@ public final class PartedRules<K extends Comparable<K>> {
    * Replaces parts, and returns the transaction that does the same in the kernel.
    *
    * @param before the parts that some owners have, exactly as they were added
-   * @param after their next ones
+   * @param after the new parts of these owners
    */
   public String replace(Map<K, RuleSet> before, Map<K, RuleSet> after) {
     var concerned = Stream.concat(before.values().stream(), after.values().stream()).toList();
@@ -87,7 +87,7 @@ public final class PartedRules<K extends Comparable<K>> {
     return Transaction.between(present, present(concerned));
   }
 
-  /** What there is of all that the parts name. */
+  /** Returns the current state of the sets, chains and elements that the parts name. */
   private RuleSet present(Collection<RuleSet> parts) {
     var present = new RuleSetBuilder(frame.table(), frame.family());
     for (var part : parts) {
@@ -102,7 +102,7 @@ public final class PartedRules<K extends Comparable<K>> {
     return present.build();
   }
 
-  /** All of it, with the frame. */
+  /** Returns the whole table, including the frame. */
   public RuleSet whole() {
     var whole = new RuleSetBuilder(frame);
     containers.values.forEach((name, container) -> whole.container(name, container.value));

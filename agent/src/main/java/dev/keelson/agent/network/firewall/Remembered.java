@@ -9,11 +9,7 @@ import java.util.Map;
 final class Remembered {
   private Remembered() {}
 
-  /**
-   * The elements of each set, as {@code nft} takes them.
-   *
-   * @param listing that of {@code nft -j list table}
-   */
+  /** Converts the output of {@code nft -j list table} to the elements of each set, in nft's input syntax. */
   static Map<String, List<String>> of(JsonNode listing) {
     var remembered = new HashMap<String, List<String>>();
     for (var each : listing.path("nftables")) {

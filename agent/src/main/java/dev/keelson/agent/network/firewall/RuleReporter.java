@@ -11,11 +11,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Where a part that writes rules reports its failures.
+ * Reports the failures of a component that writes rules.
  *
- * @param events for a failure of one object, which does not affect the others
- * @param health for a failure of all rules, which makes the node NotReady
- * @param fault for a broken invariant, which terminates the agent
+ * @param events receives a failure of one object, which does not affect the others
+ * @param health receives a failure of all rules, which makes the node NotReady
+ * @param fault receives a broken invariant, which terminates the agent
  */
 public record RuleReporter(EventRecorder events, PartHealth health, Consumer<Throwable> fault) {
   private static final Logger LOG = LoggerFactory.getLogger(RuleReporter.class);

@@ -8,12 +8,12 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * The content of a table for one address family, or a part of it.
+ * The content of an nftables table for one address family, or a part of it.
  *
- * @param containers what each named set or map holds
- * @param elements of each of them, or of those in other parts: a value for each key, empty in sets
- * @param chains the rules of each
- * @param hooks where the kernel calls a chain
+ * @param containers the definitions of the sets and maps, by name
+ * @param elements the keys and values of each set or map, even one that another part defines; a set has empty values
+ * @param chains the rules of each chain
+ * @param hooks the hook of each base chain
  */
 public record RuleSet(String table, Family family, SortedMap<String, Container> containers,
     SortedMap<String, Map<String, String>> elements, SortedMap<String, List<String>> chains,
@@ -29,13 +29,13 @@ public record RuleSet(String table, Family family, SortedMap<String, Container> 
     return elements.getOrDefault(container, Map.of());
   }
 
-  /** How a chain begins that the kernel calls; empty for one that is called by others. */
+  /** Returns the hook specification of a base chain; empty for a regular chain. */
   String hook(String chain) {
     var hook = hooks.get(chain);
     return hook == null ? "" : " { type " + hook + "; }";
   }
 
-  /** A listing in which every line has its place: people and tests compare it. */
+  /** Returns a listing in a stable order, so that people and tests can compare it. */
   @Override
   public String toString() {
     var text = new StringBuilder();

@@ -7,7 +7,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 
-/** Builds a {@link RuleSet}. If a key of a map is added twice, the first value counts. */
+/** Builds a {@link RuleSet}. If a key of a map is added twice, the first value counts. Not thread-safe. */
 public final class RuleSetBuilder {
   private final String table;
   private final Family family;
@@ -16,13 +16,13 @@ public final class RuleSetBuilder {
   private final SortedMap<String, List<String>> chains = new TreeMap<>();
   private final Map<String, String> hooks = new HashMap<>();
 
-  /** For a table that only this program writes. */
+  /** @param table a table that only the agent writes */
   public RuleSetBuilder(String table, Family family) {
     this.table = table;
     this.family = family;
   }
 
-  /** Begins with what there is. */
+  /** Starts with a copy of the rules. */
   RuleSetBuilder(RuleSet rules) {
     this(rules.table(), rules.family());
     containers.putAll(rules.containers());
@@ -39,7 +39,7 @@ public final class RuleSetBuilder {
     containers.putIfAbsent(name, container);
   }
 
-  /** Says whether the key was free. */
+  /** Adds an element, and returns whether the key was free. */
   public boolean put(String container, String key, String value) {
     return elements.computeIfAbsent(container, _ -> new HashMap<>()).putIfAbsent(key, value) == null;
   }
@@ -56,16 +56,13 @@ public final class RuleSetBuilder {
     return "goto " + name;
   }
 
-  /**
-   * The verdict by which a client learns at once that nobody is there. The kernel sends no more than one ICMP error a
-   * second to each client, but any number of resets.
-   */
+  /** Returns a verdict that rejects a packet. TCP gets a reset, since ICMP errors are limited to one a second. */
   public String refusal() {
     return chain("refusal", () -> List.of("meta l4proto tcp reject with tcp reset", "reject"));
   }
 
   /**
-   * Adds a chain that the kernel calls.
+   * Adds a chain that is attached to a netfilter hook.
    *
    * @param hook such as {@code filter hook forward priority 0}
    */

@@ -18,18 +18,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes the rules when something has changed, retries soon after a failure, and rewrites everything when another
- * program has damaged it, and from time to time.
+ * Keeps one component's kernel rules in sync. Writes them after each change, retries after a failure, and rewrites all
+ * of them periodically and when another program has damaged them.
  *
- * <p>One worker calls the {@link Work}, and owns the fields that are neither atomic nor volatile. The public methods
- * are for any thread.
+ * <p>The worker "rules of NAME" calls the {@link Work}, and owns the fields that are neither atomic nor volatile. The
+ * public methods are for any thread.
  */
 public final class RuleSync implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(RuleSync.class);
 
-  /** Before a retry, because an immediate one would fail again. */
+  /** The delay before a retry, because an immediate one would fail again. */
   private static final Duration PAUSE = Duration.ofSeconds(2);
-  /** So many rounds in a row make the node NotReady. A single one also fails when another program flushes the rules. */
+  /** The consecutive failures that make the node NotReady. One failure is normal when another program flushes rules. */
   private static final int FAILURES_MAX = 3;
   /** How often {@link Work#isIntact} is called. */
   private static final Duration WATCH = Duration.ofSeconds(2);
@@ -55,7 +55,7 @@ public final class RuleSync implements AutoCloseable {
   /** The next round waits this long after the last one, even if there is a change. */
   private Duration pause = Duration.ZERO;
 
-  /** What is done in each round. */
+  /** The callbacks that write the rules. */
   public interface Work {
     /** Called after a change. */
     void apply() throws IOException, InterruptedException;
@@ -77,8 +77,8 @@ public final class RuleSync implements AutoCloseable {
   /**
    * Does nothing before {@link #begin}.
    *
-   * @param name of the rules, for logs
-   * @param healing how long rules may remain damaged by others
+   * @param name the name of the rules, for logs
+   * @param healing the time between full rewrites
    */
   public RuleSync(String name, Work work, Duration healing, InstantSource clock, RuleReporter reporter) {
     this(name, work, healing, OVERDUE, clock, reporter, Workers.SYSTEM);
@@ -208,7 +208,7 @@ public final class RuleSync implements AutoCloseable {
     }
   }
 
-  /** Rules stay. */
+  /** Stops the worker. The rules stay in the kernel. */
   @Override
   public void close() {
     worker.cancel();

@@ -20,7 +20,7 @@ public final class TableRemoval {
 
   private TableRemoval() {}
 
-  /** The tables and chains that exist now, such as {@code ip nat} and {@code ip nat OUTPUT}. */
+  /** Returns the tables and chains that exist now, such as {@code ip nat} and {@code ip nat OUTPUT}. */
   public static List<String> present(Tools tools) throws IOException, InterruptedException {
     var names = new ArrayList<String>();
     for (var item : JSON.readTree(tools.run("nft", "-j", "list", "chains")).path("nftables")) {
@@ -39,7 +39,7 @@ public final class TableRemoval {
         .map(table -> table.path("family").asText() + " " + table.path("name").asText()).toList();
   }
 
-  /** Keeps what is in {@code before}, the result of {@link #present} before the node existed. */
+  /** Removes the tables, except what is in {@code before}, the result of {@link #present} before the node existed. */
   public static void remove(Tools tools, Collection<String> before) throws IOException, InterruptedException {
     var script = new StringBuilder();
     for (var table : tables(tools)) {
@@ -47,7 +47,7 @@ public final class TableRemoval {
       if (OWN.contains(words[1]) || (words[1].equals(HOST_PORTS) && !before.contains(table))) {
         script.append("delete table ").append(table).append('\n');
       } else if (OF_IPTABLES.contains(table)) {
-        // Its warning about tables of iptables is mixed into the output.
+        // nft's warning about iptables' tables is mixed into the output.
         var listing = tools.run("nft", "-j", "list", "table", words[0], words[1]).replaceAll("(?m)# Warning.*\n", "");
         script.append(unused(table, JSON.readTree(listing), before));
       }
@@ -57,7 +57,7 @@ public final class TableRemoval {
     }
   }
 
-  /** The commands that delete the built-in chains that are new and have no effect, or the table if nothing is left. */
+  /** Returns commands that delete new built-in chains without effect, or the whole table if nothing else is left. */
   static String unused(String table, JsonNode listing, Collection<String> before) {
     var used = listing.path("nftables").valueStream().map(item -> item.at("/rule/chain").asText()).toList();
     var script = new StringBuilder();

@@ -7,7 +7,10 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** Detects that another program has deleted, emptied or replaced an nftables table of the agent. One thread. */
+/**
+ * Detects that another program has deleted, emptied or replaced an nftables table of the agent. Only the worker of a
+ * {@link RuleSync} uses an instance.
+ */
 public final class TableWatch {
   private final ChainStates states;
   private final Map<Chain, Optional<String>> written = new HashMap<>();

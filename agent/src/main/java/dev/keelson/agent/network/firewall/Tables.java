@@ -12,7 +12,10 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Maintains one nftables table for each IP family. Each change is one {@code nft} transaction. One thread. */
+/**
+ * Maintains one nftables table for each IP family. Each change is one {@code nft} transaction. Only the worker of a
+ * {@link RuleSync} uses an instance.
+ */
 public final class Tables {
   private static final Logger LOG = LoggerFactory.getLogger(Tables.class);
   private static final ObjectMapper JSON = new ObjectMapper();
@@ -26,7 +29,7 @@ public final class Tables {
     this.watch = new TableWatch(tools);
   }
 
-  /** Whether there is a table for such addresses; a node may have none of them. */
+  /** Whether there is a table for this family; a node may have no addresses of it. */
   public boolean has(Family family) {
     return applied.containsKey(family);
   }
@@ -36,7 +39,7 @@ public final class Tables {
     apply(desired.family(), () -> desired);
   }
 
-  /** The same for rules that are updated with {@link #change}. The supplier is called again for a full rewrite. */
+  /** Applies rules that are later updated with {@link #change}. The supplier is called again for a full rewrite. */
   public void apply(Family family, Supplier<RuleSet> rules) throws ToolFailure, InterruptedException {
     var desired = rules.get();
     var before = applied.remove(family);
@@ -45,7 +48,7 @@ public final class Tables {
     applied.put(family, rules);
   }
 
-  /** Writes how such rules have changed. */
+  /** Writes an incremental change to rules that were applied before. */
   public void change(Family family, String transaction) throws ToolFailure, InterruptedException {
     var rules = Objects.requireNonNull(applied.remove(family), "no rules have been applied successfully yet");
     write(transaction);
@@ -59,7 +62,7 @@ public final class Tables {
     watch.written(rules.family(), rules.table(), List.of());
   }
 
-  /** Lets the kernel check the rules, without applying them. */
+  /** Has the kernel check the rules, without applying them. */
   public void check(RuleSet rules) throws ToolFailure, InterruptedException {
     tools.feed(Transaction.first(rules, Map.of()), "nft", "--check", "-f", "-");
   }
@@ -77,7 +80,7 @@ public final class Tables {
     }
   }
 
-  /** Writes everything over what is there: others may have changed it. */
+  /** Rewrites all rules, because other programs may have changed them. */
   public void rewrite() throws ToolFailure, InterruptedException {
     for (var rules : applied.values()) {
       var desired = rules.get();

@@ -8,8 +8,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The input of {@code nft -f -}, which the kernel applies completely or not at all. So no packet sees half of a change,
- * and existing connections are not affected.
+ * Builds the input of {@code nft -f -}, which the kernel applies completely or not at all. So no packet sees half of a
+ * change, and existing connections are not affected. Each instance lives for one call.
  */
 public final class Transaction {
   private static final String SAYS = "written by Keelson's node agent, which replaces what others write here";
@@ -22,9 +22,9 @@ public final class Transaction {
   }
 
   /**
-   * Removes whatever an earlier life left, and writes all of it.
+   * Replaces the table that an earlier agent may have left.
    *
-   * @param remembered what packets added in that life, for each set
+   * @param remembered the elements that packets had added to each dynamic set of that table
    */
   public static String first(RuleSet rules, Map<String, List<String>> remembered) {
     var transaction = new Transaction(rules);
@@ -43,12 +43,12 @@ public final class Transaction {
     return new Transaction(rules).whole();
   }
 
-  /** Leads from one to the next; empty when they are alike. */
+  /** Changes {@code before} into {@code after}; empty if they are equal. */
   public static String between(RuleSet before, RuleSet after) {
     return new Transaction(after).change(before);
   }
 
-  /** Of an end of the proxy for good. */
+  /** Deletes the table, whether or not it exists. */
   public static String none(RuleSet rules) {
     return new Transaction(rules).line("add table", "").line("delete table", "").text.toString();
   }
@@ -97,7 +97,7 @@ public final class Transaction {
     return rest;
   }
 
-  /** Entries of the first that the second has not, or has otherwise. */
+  /** Returns the entries of {@code some} that {@code others} lacks or has with another value. */
   private static List<Map.Entry<String, String>> difference(Map<String, String> some, Map<String, String> others) {
     return some.entrySet().stream()
         .filter(entry -> !Objects.equals(others.get(entry.getKey()), entry.getValue())).toList();

@@ -16,14 +16,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What this node says about the pod network, in the annotations that {@link PeerReports} reads.
+ * This node's report on the pod network, in the annotations that {@link PeerReports} reads.
  *
- * @param responding the nodes whose pods have responded; those in neither set have not been judged yet
+ * @param responding the nodes whose pods have responded; a node in neither set has no verdict yet
  */
 record OwnReport(boolean takesPart, List<Node> neighbours, Set<String> responding, Set<String> silent) {
   private static final Logger LOG = LoggerFactory.getLogger(OwnReport.class);
 
-  /** Returns whether the API has the report. */
+  /** Writes the report to the Node, and returns whether that has succeeded. */
   boolean publish(Node self, ApiClient client) {
     var wanted = Map.of(PeerReports.UNREACHABLE, takesPart ? unreachable(self) : "",
         PeerReports.LISTENING, takesPart ? PeerReports.mark(self) : "");

@@ -7,9 +7,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Names the nodes at both ends of each path that has just broken or recovered. Watches on an API server there may
- * stall without an error: the server may have lost the store's leader, and after a partition, TCP may wait for many
- * seconds before it retransmits. One thread at a time.
+ * Notifies a listener of the nodes at both ends of each path that has just broken or recovered. Watches on an API
+ * server there may stall without an error: the server may have lost the store's leader, and after a partition, TCP may
+ * wait for many seconds before it retransmits. {@link PeerMonitor} calls it under its lock.
  */
 public final class PathEnds implements Consumer<Verdicts> {
   private final String self;

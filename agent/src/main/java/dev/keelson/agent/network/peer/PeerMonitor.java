@@ -60,17 +60,17 @@ public final class PeerMonitor implements AutoCloseable {
   private List<Node> neighbours = List.of();
 
   /**
-   * Any thread may call it.
+   * The callbacks of a monitor, which any thread may call.
    *
    * @param missed runs when a probe of a Ready node has failed, for which this node's routes may be the cause
-   * @param verdicts gets all of them after each change; it must not block
+   * @param verdicts receives all verdicts after each change; it must not block
    */
   public record Listener(PathCheck missed, Consumer<Verdicts> verdicts) {}
 
-  /** A node is silent only if its pods respond in no IP family. One that has not been judged yet is in neither set. */
+  /** The probe results. A node is silent only if it responds in no IP family; one without a verdict is in no set. */
   public record Verdicts(Set<Network> silentNetworks, Set<String> silentNodes, Set<String> respondingNodes) {}
 
-  /** May block. */
+  /** Checks the route to a pod network. May block. */
   public interface PathCheck {
     void check(Network podNetwork) throws InterruptedException;
   }
@@ -97,9 +97,9 @@ public final class PeerMonitor implements AutoCloseable {
   }
 
   /**
-   * Starts.
+   * Starts monitoring.
    *
-   * @param nodes of the whole cluster; closed by the caller
+   * @param nodes all nodes of the cluster; the caller closes the informer
    * @param routed completes when the routes to the other nodes have been written
    */
   public static PeerMonitor start(NetworkSettings settings, TypedInformer<Node> nodes, CompletableFuture<Void> routed,
@@ -144,8 +144,8 @@ public final class PeerMonitor implements AutoCloseable {
   }
 
   /**
-   * A single report is no reason, because a node that is cut off names all its healthy neighbours. A node that is
-   * booting registers before it marks its former pods as not ready.
+   * Returns the other nodes to watch. A single report is not enough, because a node that is cut off names all its
+   * healthy neighbours. A node that is booting registers before it marks its former pods as not ready.
    */
   private Stream<Node> suspects(List<Node> all) {
     var reports = PeerReports.unreachable(all).values().stream().flatMap(Set::stream)
@@ -210,7 +210,7 @@ public final class PeerMonitor implements AutoCloseable {
     }
   }
 
-  /** Under a lock, so that an older result cannot overtake a newer one. */
+  /** Synchronized, so that an older result cannot overtake a newer one. */
   private synchronized void notifyListener() {
     listener.verdicts().accept(new Verdicts(with(Reachability.SILENT).map(Target::network).collect(Collectors.toSet()),
         unreachableNodes(), respondingNodes()));

@@ -22,11 +22,11 @@ import java.util.List;
  * <p>A worker "peer path" owns all fields; {@link #verdict()} is for any thread.
  */
 final class PeerPath implements AutoCloseable {
-  /** The limits of the probes that must fail in a row. With a broken connection's two seconds, that is 3.5 s. */
+  /** The timeouts of the probes that must fail in a row. With a broken connection's two seconds, they total 3.5 s. */
   private static final List<Duration> PROBES =
       List.of(Duration.ofMillis(250), Duration.ofMillis(500), Duration.ofMillis(750));
 
-  /** Between probes while the peer's agent does not listen, so that there is no connection to hold. */
+  /** The time between probes while the peer's agent does not listen, so that there is no connection to hold. */
   private static final Duration REFUSED_PERIOD = Duration.ofSeconds(1);
 
   private static final Duration SILENT_PERIOD = Duration.ofSeconds(2);
@@ -61,7 +61,7 @@ final class PeerPath implements AutoCloseable {
     worker.start();
   }
 
-  /** Unknown at first, and while this node lacks its own address. Any thread. */
+  /** Returns the verdict, which is unknown at first and while this node lacks its own address. Thread-safe. */
   Reachability verdict() {
     return verdict;
   }

@@ -27,7 +27,7 @@ import org.slf4j.LoggerFactory;
 final class ProbeListener implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(ProbeListener.class);
 
-  /** After a failure, such as a lack of file descriptors. */
+  /** The delay after a failure, such as a lack of file descriptors. */
   private static final Duration PAUSE = Duration.ofSeconds(1);
 
   private final ServerSocketChannel socket;
@@ -70,7 +70,7 @@ final class ProbeListener implements AutoCloseable {
     held.values().forEach(ProbeListener::closeQuietly);
   }
 
-  /** Pods can connect too, and must not use up the agent's files. */
+  /** Keeps one connection per peer and closes all others, so that pods cannot use up the agent's descriptors. */
   private void hold(SocketChannel connection) {
     var from = connection.socket().getInetAddress();
     Optional.ofNullable(held.put(from, connection)).ifPresent(ProbeListener::closeQuietly);

@@ -13,14 +13,14 @@ import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** One {@link ProbeListener} for each pod network of this node. The monitor's worker owns it. */
+/** Keeps one {@link ProbeListener} for each pod network of this node. The monitor's worker owns it. */
 final class ProbeListeners implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(ProbeListeners.class);
 
   private final Tools tools;
   private final Map<Network, ProbeListener> open = new HashMap<>();
   private List<Network> wanted = List.of();
-  /** The listeners' workers read it. */
+  /** The addresses that may connect. The listeners' workers read this field. */
   private volatile Set<InetAddress> gateways = Set.of();
 
   ProbeListeners(Tools tools) {

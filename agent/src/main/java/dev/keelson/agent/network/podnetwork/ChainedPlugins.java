@@ -7,13 +7,13 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import java.io.IOException;
 
-/** The CNI plugins that others, such as the installers of Istio and Linkerd, append to the agent's configuration. */
+/** Preserves the CNI plugins that installers, such as Istio's and Linkerd's, append to the agent's configuration. */
 final class ChainedPlugins {
   private static final ObjectMapper JSON = new ObjectMapper();
 
   private ChainedPlugins() {}
 
-  /** The agent's configuration, followed by the plugins of other types that the existing file has. */
+  /** Returns the agent's configuration, followed by the plugins of other types that the existing file has. */
   static byte[] keep(byte[] configuration, byte[] existing) {
     var wanted = parse(configuration);
     var found = parse(existing);

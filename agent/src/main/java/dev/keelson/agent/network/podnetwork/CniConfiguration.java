@@ -5,26 +5,23 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.Optional;
 
-/** The configuration of the CNI reference plugins: a bridge, an address from the node's pod network, host ports. */
+/** Builds the configuration of the CNI reference plugins: a bridge, addresses from the pod CIDR, and host ports. */
 final class CniConfiguration {
   static final String FILE = "10-keelson.conflist";
 
-  /** Where tutorials look for it. */
+  /** The usual name, which tutorials expect. */
   static final String BRIDGE = "cni0";
   static final String NETWORK = "keelson";
 
   private CniConfiguration() {}
 
-  /**
-   * The configuration for these networks.
-   *
-   * @param mtu of the path to any other pod; empty if it is unknown
-   */
+  /** @param mtu the MTU of the path to any other pod; empty if it is unknown */
   static ObjectNode of(List<String> podNetworks, Optional<Integer> mtu) {
-    // Containerd's plugins of Debian 12 speak 1.0.0; older ones stop at this.
+    // Debian 12's plugins support 1.0.0, but older ones only 0.4.0.
     var list = JsonNodeFactory.instance.objectNode().put("cniVersion", "0.4.0").put("name", NETWORK);
     var plugins = list.putArray("plugins");
-    // Packets for a service may come back to the pod that sent them (hairpin). Masquerade hides all pods at once.
+    // Packets for a service may come back to the pod that sent them (hairpin). The class Masquerade handles NAT for all
+    // pods.
     var bridge = plugins.addObject().put("type", "bridge").put("bridge", BRIDGE).put("isGateway", true)
         .put("isDefaultGateway", true).put("ipMasq", false).put("hairpinMode", true);
     bridge.put("forceAddress", true); // the bridge may be left from Flannel or from another cluster

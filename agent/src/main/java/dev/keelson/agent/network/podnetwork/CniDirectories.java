@@ -20,7 +20,7 @@ import java.util.Set;
  *
  * @param shared usually {@code /etc/cni/net.d}
  * @param foreignPlugins where other networks and chained plugins install their programs, usually {@code /opt/cni/bin}
- * @param own is valid until the next boot
+ * @param own the agent's directory, which lasts until the next boot
  */
 public record CniDirectories(Path shared, Path foreignPlugins, Path own) {
   /** A second name of the agent's configuration, which sorts before those of other pod networks. */
@@ -34,12 +34,12 @@ public record CniDirectories(Path shared, Path foreignPlugins, Path own) {
     return own.resolve("bin");
   }
 
-  /** A link to the directory of the reference plugins. Missing with {@code --runtime-endpoint}. */
+  /** Returns the link to the reference plugins' directory, which does not exist with {@code --runtime-endpoint}. */
   private Path reference() {
     return own.resolve("reference");
   }
 
-  /** Before containerd starts: links the reference plugins, and copies the configuration of an earlier run. */
+  /** Links the reference plugins, and copies the configuration of an earlier run. Must precede containerd's start. */
   public CniDirectories prepare(Path referencePlugins) throws IOException {
     Files.createDirectories(configurations());
     link(reference(), referencePlugins);
@@ -69,13 +69,13 @@ public record CniDirectories(Path shared, Path foreignPlugins, Path own) {
     return current.length > 0 && !Arrays.equals(current, read(PodNetwork.configuration(configurations())));
   }
 
-  /** The agent's first file by name, which is the one that the installers of chained plugins edit. */
+  /** Reads the agent's first file by name, which is the one that the installers of chained plugins edit. */
   private byte[] sharedConfiguration() throws IOException {
     var first = read(shared.resolve(FIRST_FILE));
     return first.length > 0 ? first : read(PodNetwork.configuration(shared));
   }
 
-  /** Empty if the file is missing. */
+  /** Returns no bytes if the file is missing. */
   private static byte[] read(Path file) throws IOException {
     try {
       return Files.exists(file) ? Files.readAllBytes(file) : new byte[0];
@@ -107,7 +107,7 @@ public record CniDirectories(Path shared, Path foreignPlugins, Path own) {
     retain(configurations(), names);
   }
 
-  /** The names of the configurations of other networks in the shared directory, sorted. */
+  /** Returns the names of the configurations of other networks in the shared directory, sorted. */
   List<String> foreignFiles() throws IOException {
     return OwnedFiles.entries(shared).stream().filter(Files::isRegularFile).map(file -> file.getFileName().toString())
         .filter(name -> name.matches(".*\\.(conf|conflist|json)") && !name.equals(CniConfiguration.FILE)
@@ -131,7 +131,7 @@ public record CniDirectories(Path shared, Path foreignPlugins, Path own) {
     retain(plugins(), targets.keySet());
   }
 
-  /** In one step, because containerd may be starting a pod. */
+  /** Replaces a link atomically, because containerd may be starting a pod. */
   private void link(Path link, Path target) throws IOException {
     if (!Files.isSymbolicLink(link) || !Files.readSymbolicLink(link).equals(target)) {
       var draft = own.resolve("link.new");

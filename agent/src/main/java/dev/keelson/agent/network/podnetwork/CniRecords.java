@@ -12,8 +12,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The files in which CNI records its attachments. They are written without a sync, so a power cut leaves those of young
- * pods empty or torn. The runtime can then never stop their sandboxes, and their addresses are never released.
+ * Repairs the files in which CNI records its attachments. They are written without a sync, so a power cut leaves those
+ * of new pods empty or torn. The runtime can then never stop their sandboxes, and their addresses are never released.
  */
 public final class CniRecords {
   static final Path RESULTS = Path.of("/var/lib/cni/results");

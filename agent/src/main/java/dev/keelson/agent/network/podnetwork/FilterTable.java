@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 /**
  * Keeps the agent's chains in one {@code filter} table of iptables, where Docker and ufw drop packets. They have to be
  * in that table, because a packet that one table accepts is still dropped by another. For the same reason network
- * policies still hold. A table that no program uses is not created. One thread.
+ * policies still hold. A table that no program uses is not created. Not thread-safe; see {@link HostFirewall}.
  */
 final class FilterTable {
   private static final String TABLE = "filter";
@@ -89,9 +89,9 @@ final class FilterTable {
   }
 
   /**
-   * The lines for {@code iptables-restore --noflush}; none if all is in place.
+   * Returns the lines for {@code iptables-restore --noflush}; none if all is in place.
    *
-   * @param listing of {@code iptables -S}
+   * @param listing the output of {@code iptables -S}
    * @param known whether these rules were written last; iptables prints them in another form, so only their number is
    *     compared
    */

@@ -12,7 +12,7 @@ import java.util.TreeSet;
 
 /**
  * Keeps the pod ranges in firewalld's zone {@code trusted} while firewalld runs. Only its runtime configuration is
- * changed, so they are added again after each reload. One thread.
+ * changed, so they are added again after each reload. Not thread-safe; see {@link HostFirewall}.
  */
 final class Firewalld {
   private static final Chain INPUT = new Chain("inet", "firewalld", "filter_INPUT");
@@ -26,7 +26,7 @@ final class Firewalld {
   private List<Optional<String>> seen = List.of();
   private Optional<List<String>> written = Optional.empty();
 
-  /** @param record lists the ranges that the agent has added; those of the administrator are never removed */
+  /** @param record the file that lists the ranges that the agent has added; the administrator's are never removed */
   Firewalld(Tools tools, ChainStates states, Path record) {
     this.tools = tools;
     this.states = states;

@@ -12,13 +12,13 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What is left of a node's former pod networks after it was deleted, and got others when it registered again. */
+/** Cleans up a node's former pod CIDRs, after its Node was deleted and got new ones when it registered again. */
 public final class FormerNetworks {
   private static final ObjectMapper JSON = new ObjectMapper();
 
   private FormerNetworks() {}
 
-  /** The pod networks that the container runtime was last configured with; none for a new node. */
+  /** Returns the pod networks that the container runtime was last configured with; none for a new node. */
   public static List<String> configured(Path configurations) {
     try {
       return JSON.readTree(Files.readAllBytes(configurations.resolve(CniConfiguration.FILE)))
@@ -29,8 +29,8 @@ public final class FormerNetworks {
   }
 
   /**
-   * Those of the networks that this node does not have; none while it waits for its pod network. One that overlaps a
-   * current network is not among them: new sandboxes would get addresses in it, and be replaced again and again.
+   * Returns the networks that this node no longer has; none while it waits for its pod network. A network that overlaps
+   * a current one is left out: new sandboxes would get addresses in it, and be replaced again and again.
    */
   public static List<String> among(List<String> networks, Node node) {
     var own = Network.parseAll(node.spec().podCIDRs());
@@ -47,10 +47,11 @@ public final class FormerNetworks {
   }
 
   /**
-   * The commands that remove former addresses. The bridge plugin refuses to connect pods while the bridge has one, and
-   * its route would hide the node that has the network now. A tunnel gets its new address first, to keep its routes.
+   * Returns the commands that remove former addresses. The bridge plugin refuses to connect pods while the bridge has
+   * one, and its route would hide the node that has the network now. A tunnel gets its new address first, to keep its
+   * routes.
    *
-   * @param listing of {@code ip -j addr show}
+   * @param listing the output of {@code ip -j addr show}
    */
   static List<List<String>> cleanUp(JsonNode listing, List<String> podNetworks) {
     var commands = new ArrayList<List<String>>();

@@ -9,7 +9,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Lets the pod network through the firewalls that the machine has: iptables in both variants, and firewalld. */
+/**
+ * Lets the pod network through the machine's firewalls: iptables in both variants, and firewalld. Only the worker of
+ * {@link PodNetwork} uses an instance, or the thread that removes the network.
+ */
 final class HostFirewall {
   private final List<FilterTable> tables;
   private final Firewalld firewalld;
@@ -22,7 +25,7 @@ final class HostFirewall {
     firewalld = new Firewalld(tools, states, state.resolve("firewalld-sources"));
   }
 
-  /** Returns the errors. A firewall that fails does not keep the others closed. */
+  /** Opens all firewalls, and returns the errors. A firewall that fails does not keep the others closed. */
   List<String> apply(Openings openings) throws InterruptedException {
     var errors = new ArrayList<String>();
     for (var table : tables) {

@@ -15,15 +15,16 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * A second set of rules for the host ports of the node's pods. The plugin portmap writes its rules only when a pod
- * starts, so a flush of the firewall loses them. These come after them, and are restored with their table. Any thread.
+ * Builds a second set of rules for the host ports of the node's pods. The plugin portmap writes its rules only when a
+ * pod starts, so a flush of the firewall loses them. The agent's rules come after portmap's, and are restored with the
+ * agent's table. Thread-safe.
  */
 final class HostPorts {
   private static final Set<String> PROTOCOLS = Set.of("tcp", "udp", "sctp");
 
   private final Map<String, List<Mapping>> byPodUid = new ConcurrentHashMap<>();
 
-  /** One port, to one address of its pod. {@code match} is in the syntax of nftables. */
+  /** Maps one host port to one address of its pod. {@code match} is in nftables syntax. */
   private record Mapping(String match, String address, int port) {}
 
   /** Returns whether the rules have changed. */
@@ -65,7 +66,7 @@ final class HostPorts {
         port.containerPort()));
   }
 
-  /** For {@code nft -f -}, after the rules of {@link Masquerade} for this pod network. */
+  /** Returns input for {@code nft -f -} that must follow the rules of {@link Masquerade} for this pod network. */
   String rules(String podNetwork) {
     boolean six = Peer.isSix(podNetwork);
     var mappings = byPodUid.values().stream().flatMap(List::stream)

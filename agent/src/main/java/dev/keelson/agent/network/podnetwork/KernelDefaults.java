@@ -23,7 +23,7 @@ public record KernelDefaults(Path net) {
   private static final String FORWARD_SIX = "ipv6/conf/all/forwarding";
   private static final String DEVICES = "ipv4/conf";
 
-  /** The current values, by path. */
+  /** Returns the current values, by path. */
   public Map<String, String> read() throws IOException {
     var names = new ArrayList<>(List.of(FORWARD, "ipv4/conf/all/accept_redirects", "ipv4/conf/all/route_localnet",
         "bridge/bridge-nf-call-iptables", "bridge/bridge-nf-call-ip6tables"));
@@ -73,7 +73,7 @@ public record KernelDefaults(Path net) {
     return !name.endsWith("/route_localnet") && !name.contains("/proxy_") && !name.startsWith("netfilter/");
   }
 
-  /** Any other value was set by the administrator in the meantime. */
+  /** Whether the agent may have set this value. The administrator has set any other. */
   private static boolean isChangedByAgent(String name, String now, Map<String, String> before) {
     if (ConntrackLimits.names().contains(name)) {
       return ConntrackLimits.sets(name, now, Runtime.getRuntime().availableProcessors());

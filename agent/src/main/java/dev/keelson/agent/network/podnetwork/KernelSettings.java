@@ -57,7 +57,7 @@ public record KernelSettings(Path net, boolean bridge, boolean six, boolean prox
     }
   }
 
-  /** Turns on those that are off, and fails if one stays off. */
+  /** Turns on the settings that are off, and fails if one stays off. */
   void apply(Tools tools) throws IOException, InterruptedException {
     if (bridge) {
       loadBridgeFilter(net, tools);
@@ -75,7 +75,7 @@ public record KernelSettings(Path net, boolean bridge, boolean six, boolean prox
     }
   }
 
-  /** The names of those that are off or missing. */
+  /** Returns the names of the settings that are off or missing. */
   List<String> off(Tools tools) throws IOException {
     return tools.inside(() -> {
       var off = new ArrayList<String>();
@@ -109,7 +109,7 @@ public record KernelSettings(Path net, boolean bridge, boolean six, boolean prox
     }
   }
 
-  /** By lines, because such a file returns nothing to a second read, and Files.readString first reads one byte. */
+  /** Reads by lines: a sysctl file returns nothing on a second read, and Files.readString first reads one byte. */
   static String read(Path setting) throws IOException {
     return Files.readAllLines(setting).getFirst();
   }

@@ -8,18 +8,16 @@ import java.util.List;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 
-/**
- * Replaces the source address of packets from pods by the node's address when they leave the cluster, and only then.
- */
+/** Builds the rules that give packets from pods the node's source address, but only when they leave the cluster. */
 final class Masquerade {
   static final String TABLE = "keelson-network";
 
   private Masquerade() {}
 
   /**
-   * For {@code nft -f -}: replaces what was there, in one step.
+   * Returns input for {@code nft -f -} that replaces the table atomically.
    *
-   * @param near whether packets with a pod's address get to a node's address, and back
+   * @param near whether packets with a pod's address reach a node's address, and their replies return
    */
   static String rules(Collection<Peer> peers, String self, Predicate<String> near) {
     var own = peers.stream().filter(peer -> peer.name().equals(self)).flatMap(peer -> peer.podNetworks().stream());

@@ -15,15 +15,15 @@ import java.util.regex.Pattern;
 public final class NetworkRemoval {
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final Path ADDRESSES = NetworkSettings.ADDRESS_STORES;
-  /** The cached result of a CNI call: network, sandbox, device. */
+  /** The file name of a cached CNI result: network, sandbox, device. */
   private static final Pattern RESULT = Pattern.compile("(.+)-([0-9a-f]{64})-[^-]+");
-  /** What the CNI plugins and wireguard-go create and share with other networks, children first. */
+  /** The directories that the CNI plugins and wireguard-go create and share with other networks, children first. */
   public static final List<Path> SHARED_DIRECTORIES =
       List.of(ADDRESSES, CniRecords.RESULTS, Path.of("/var/lib/cni"), Path.of("/run/cni"), WireGuard.SOCKETS);
 
   private NetworkRemoval() {}
 
-  /** Neighbours and addresses disappear with their devices. */
+  /** Removes the firewall openings, routes and devices. Neighbours and addresses disappear with their devices. */
   public static void removeDevices(Tools tools) throws IOException, InterruptedException {
     var errors = new HostFirewall(tools, NetworkSettings.STATE).apply(Openings.NONE);
     if (!errors.isEmpty()) {

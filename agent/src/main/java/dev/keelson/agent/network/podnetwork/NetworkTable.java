@@ -9,7 +9,10 @@ import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** The nftables table of the pod network: {@link Masquerade}, {@link HostPorts}, and guards for tunnels. One thread. */
+/**
+ * Writes the nftables table of the pod network: {@link Masquerade}, {@link HostPorts}, and filters that protect the
+ * tunnels. Only the worker of {@link PodNetwork} uses it.
+ */
 final class NetworkTable {
   private final Tools tools;
   private final TableWatch watch;
@@ -24,7 +27,7 @@ final class NetworkTable {
   /**
    * Replaces the table.
    *
-   * @param direct whether packets with the address of a pod get to that address of a node
+   * @param direct whether packets with the address of a pod reach a given node address
    * @param translated further addresses from which the tunnels of other nodes arrive
    */
   void write(Topology topology, Predicate<String> direct, List<String> translated)

@@ -7,10 +7,10 @@ package dev.keelson.agent.network.podnetwork;
  * @param tunnelled whether packets go through VXLAN
  */
 record NextHop(String gateway, boolean tunnelled) {
-  /** Into the WireGuard device, which chooses the node itself. */
+  /** The route into the WireGuard device, which chooses the node itself. */
   static final NextHop ENCRYPTED = new NextHop("", false);
 
-  /** As the kernel's table has it. */
+  /** Returns the route as it appears in the kernel's table. */
   NextHop listed() {
     return tunnelled ? new NextHop(Tunnel.hop(gateway), true) : this;
   }

@@ -8,7 +8,7 @@ import java.util.Map;
 /**
  * What the machine's own firewall must accept for the pod network.
  *
- * @param podRanges of the whole cluster; empty if nothing is to be accepted
+ * @param podRanges the pod CIDRs of the whole cluster; empty if nothing is to be accepted
  * @param nodes the addresses of the other nodes
  * @param tunnelPorts UDP ports, accepted from those addresses only, except for WireGuard's
  * @param agentPort TCP port, accepted from those addresses only
@@ -22,14 +22,14 @@ record Openings(List<String> podRanges, List<String> nodes, List<Integer> tunnel
     tunnelPorts = List.copyOf(tunnelPorts);
   }
 
-  /** The iptables rules that accept it, for each built-in chain; none if pods have no addresses of this family. */
+  /** Returns the iptables rules for each built-in chain; none if pods have no addresses of this family. */
   Map<String, List<String>> rules(Family family) {
     var ranges = podRanges.stream().filter(range -> Family.of(range) == family).toList();
     if (ranges.isEmpty()) {
       return Map.of();
     }
     var bridge = CniConfiguration.BRIDGE;
-    // By device for neighbour discovery, which uses link-local addresses.
+    // Match by device for neighbour discovery, which uses link-local addresses.
     var forward = new ArrayList<>(List.of("-i " + bridge + " -o " + bridge));
     var input = new ArrayList<>(List.of("-i " + bridge));
     for (var range : ranges) {

@@ -21,13 +21,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds out whether the network between two nodes carries packets with the addresses of pods. Agents exchange
- * datagrams between the first addresses of their pod networks, and {@link ProbeRoutes} forces a request and its
- * response onto the same path. Only a response counts: a peer that is silent on both paths, because its agent is down
- * or has no probe, keeps its route.
+ * Finds out whether the network between two nodes carries packets with the addresses of pods. Agents exchange datagrams
+ * between the first addresses of their pod networks, and {@link ProbeRoutes} forces a request and its response onto the
+ * same path. Only a response counts: a peer that is silent on both paths, because its agent is down or has no probe,
+ * keeps its route.
  *
  * <p>The worker "path probe" sends the requests, and owns the state of a round. Each socket has a worker that answers
- * requests, and posts what it has received. {@link #follow} is called by one thread.
+ * requests, and posts what it has received. {@link #follow} is called only by the worker of {@link PodNetwork}.
  */
 final class PathProbe implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(PathProbe.class);
@@ -56,7 +56,7 @@ final class PathProbe implements AutoCloseable {
   /** This object's lock guards it. */
   private boolean closed;
 
-  /** A way to another node, with the UDP port of its probe at both ends. */
+  /** A path to another node, with the UDP port of its probe at both ends. */
   enum Path {
     DIRECT(8474), TUNNEL(8475);
 
@@ -88,12 +88,12 @@ final class PathProbe implements AutoCloseable {
     this.changed = changed;
   }
 
-  /** The best path that was seen to work to the node with this pod network; empty before its first response. */
+  /** Returns the best working path to the node with this pod network; empty before its first response. */
   Optional<Path> pathTo(String podNetwork) {
     return Optional.ofNullable(targets.get(address(podNetwork))).flatMap(target -> target.path);
   }
 
-  /** Probes the node with this pod network now. Any thread. */
+  /** Probes the node with this pod network now. Thread-safe. */
   void repeat(String podNetwork) {
     Optional.ofNullable(targets.get(address(podNetwork))).ifPresent(target -> sender.post(() -> markDue(target)));
   }
@@ -259,7 +259,7 @@ final class PathProbe implements AutoCloseable {
       target.path = Optional.of(target.directResponse ? Path.DIRECT : Path.TUNNEL);
     }
     target.due = false;
-    // A first result is also news when it is "direct": the route of an earlier run may be a tunnel.
+    // A first result of "direct" is a change too: the route of an earlier run may be a tunnel.
     if (!target.path.equals(before)) {
       changed.run();
     }

@@ -8,9 +8,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Another node, with its address and its pod networks.
+ * A node's addresses and pod networks.
  *
- * @param podNetworks empty until it has been given some
+ * @param podNetworks empty until the node has been assigned some
  */
 record Peer(String name, List<String> addresses, List<String> podNetworks) {
   Peer {
@@ -30,7 +30,7 @@ record Peer(String name, List<String> addresses, List<String> podNetworks) {
         ranges.ownedBy(name).stream().map(Network::toString).toList());
   }
 
-  /** The node's own address of the same kind as that network. */
+  /** Returns the node's address in the IP family of the network. */
   Optional<String> gateway(String network) {
     return addresses.stream().filter(address -> areAlike(address, network)).findFirst();
   }

@@ -28,12 +28,15 @@ import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Maintains the network of the node's pods. It remains when the agent stops, because the pods keep running. */
+/**
+ * Maintains the network of the node's pods. The network stays when the agent stops, because the pods keep running. The
+ * worker of its {@link RuleSync} owns the mutable fields; the public methods are for any thread.
+ */
 public final class PodNetwork implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(PodNetwork.class);
   private static final ObjectMapper JSON = new ObjectMapper();
 
-  /** Repairs the routes to nodes that are not probed. The kernel deletes routes silently when their device is down. */
+  /** The resync period, for routes to nodes that are not probed. The kernel silently drops a down device's routes. */
   private static final Duration ROUND = Duration.ofSeconds(30);
   private static final int USUAL_AGENT_PORT = 10_250;
 
@@ -79,7 +82,7 @@ public final class PodNetwork implements AutoCloseable {
     });
   }
 
-  /** The fields of a node that a round depends on. */
+  /** Returns the fields of a node that a round depends on. */
   private static List<Object> inputs(Node node) {
     return List.of(PodRanges.Claim.of(node), ClusterNetwork.of(node), ClusterNetwork.unknownMode(node),
         WireGuard.publicKey(node), agentPort(node), Tunnel.translatedSources(node), NodeIps.router(node));
@@ -93,7 +96,7 @@ public final class PodNetwork implements AutoCloseable {
   /**
    * Starts; pods can be connected once the node has its pod network.
    *
-   * @param nodes of the whole cluster; closed by the caller
+   * @param nodes all nodes of the cluster; the caller closes the informer
    * @param guarded completes when network policies are in force, and pods may be connected
    */
   public static PodNetwork start(NetworkSettings settings, TypedInformer<Node> nodes, CompletableFuture<Void> guarded,
@@ -109,7 +112,7 @@ public final class PodNetwork implements AutoCloseable {
     return Files.exists(configuration(configurations));
   }
 
-  /** The file by which the container runtime attaches pods. */
+  /** Returns the CNI file with which the container runtime attaches pods. */
   public static Path configuration(Path configurations) {
     return configurations.resolve(CniConfiguration.FILE);
   }
@@ -119,17 +122,14 @@ public final class PodNetwork implements AutoCloseable {
     return ready;
   }
 
-  /** For an informer of this node's pods. */
+  /** Handles an event of the informer for this node's pods. */
   public void podChanged(Optional<Pod> before, Optional<Pod> after) {
     if (hostPorts.podChanged(before, after)) {
       rounds.news();
     }
   }
 
-  /**
-   * Repairs what may keep this node from another's pods, without waiting for the next round: a missing route, or a path
-   * that no longer works. Any thread; blocks.
-   */
+  /** Repairs a missing route or a broken path to another node's pods now, instead of in the next round. Blocks. */
   public void checkPath(Network podNetwork) throws InterruptedException {
     try {
       if (!routing.checkPath(podNetwork.toString())) {
@@ -205,7 +205,7 @@ public final class PodNetwork implements AutoCloseable {
     }
     routing.probe(plan, failures.keySet());
     configure(topology.self(), plan.mtu());
-    if (encrypted) { // It fails without the API, which must not keep the node's own pods from their network.
+    if (encrypted) { // Last, because it needs the API, whereas the node's own pods must not.
       wireGuard.publish(settings.nodeName(), all);
     }
   }
@@ -309,7 +309,7 @@ public final class PodNetwork implements AutoCloseable {
         Underlay.of(links, JSON.readTree(routes), self.addresses()), links, settings.mtuMax());
   }
 
-  /** After the rules and routes, as the runtime counts the network as ready from then on. */
+  /** Writes the CNI configuration. Must follow rules and routes: the runtime then counts the network as ready. */
   private void configure(Peer self, Optional<Integer> mtu) throws IOException, InterruptedException {
     var own = self.podNetworks();
     if (own.isEmpty() || !guarded.isDone()) {

@@ -11,7 +11,8 @@ import java.util.Optional;
 
 /**
  * Forces the datagrams of {@link PathProbe} onto their paths, whichever route the traffic of pods takes. Each path has
- * a routing table, and a rule that selects it by UDP port. The port is also the number of table and rule. One thread.
+ * a routing table, and a rule that selects it by UDP port. The port is also the number of table and rule. Only the
+ * worker of {@link PodNetwork} uses an instance.
  */
 final class ProbeRoutes {
   private static final ObjectMapper JSON = new ObjectMapper();
@@ -37,7 +38,7 @@ final class ProbeRoutes {
     } else if (!gateways.isEmpty() && (again || !before.equals(Optional.of(gateways)))) {
       write(gateways, before.orElse(Map.of()));
     }
-    // Each time, because systemd-networkd deletes the rules of others when it restarts.
+    // Check each time, because systemd-networkd deletes the rules of others when it restarts.
     for (var family : gateways.keySet().stream().map(each -> Peer.isSix(each) ? "-6" : "-4").distinct().toList()) {
       var present = tables(tools, family);
       for (var path : Path.values()) {
@@ -89,7 +90,7 @@ final class ProbeRoutes {
     }
   }
 
-  /** The tables that rules select. */
+  /** Returns the routing tables that rules select. */
   private static List<String> tables(Tools tools, String family) throws IOException, InterruptedException {
     try {
       return JSON.readTree(tools.run("ip", "-j", family, "rule", "show")).findValuesAsText("table");

@@ -14,18 +14,15 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/**
- * The routes to the pods of other nodes: computes the desired ones, and the changes that lead there from the kernel's
- * current ones.
- */
+/** Computes the desired routes to the pods of other nodes, and the commands that update the kernel's routes. */
 final class Routes {
-  /** Marks a route as ours in the kernel's table, like those of routing daemons. Not in rt_protos, so free. */
+  /** The protocol number that marks the agent's routes, as routing daemons do. It is unassigned in rt_protos. */
   static final String PROTOCOL = "75";
 
   private Routes() {}
 
   /**
-   * The way to each network.
+   * Returns the next hop for each pod network.
    *
    * @param near whether an address is on this node's own network
    */
@@ -53,12 +50,12 @@ final class Routes {
     return IpSyntax.parse(destination).map(address -> Network.of(address).toString()).orElse(destination);
   }
 
-  /** The network whose route a step changes, if it changes one. */
+  /** Returns the network whose route a step changes, if it changes one. */
   static Optional<String> network(List<List<String>> step) {
     return Optional.of(step.getLast()).filter(command -> command.get(1).equals("route")).map(command -> command.get(3));
   }
 
-  /** The commands of each change; those of one belong together. */
+  /** Returns the changes as steps, each a list of commands that belong together. */
   static List<List<List<String>>> steps(Map<String, NextHop> present, Map<String, NextHop> wanted) {
     var steps = new ArrayList<List<List<String>>>();
     var hops = wanted.values().stream().map(NextHop::listed).collect(Collectors.toSet());

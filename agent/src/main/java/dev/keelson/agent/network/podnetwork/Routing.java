@@ -15,7 +15,10 @@ import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Chooses the path to the pods of each other node, and writes its route and VXLAN device. One thread. */
+/**
+ * Chooses the path to the pods of each other node, and writes its route and VXLAN device. The worker of
+ * {@link PodNetwork} owns all fields; {@link #checkPath} is for any thread.
+ */
 final class Routing implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Routing.class);
   private static final ObjectMapper JSON = new ObjectMapper();
@@ -30,7 +33,7 @@ final class Routing implements AutoCloseable {
 
   /** The kernel's routes and the desired ones, by pod network. */
   record Plan(Topology topology, Map<String, NextHop> present, Map<String, NextHop> wanted) {
-    /** The addresses of nodes to which packets with the address of a pod may be sent as they are. */
+    /** Matches the node addresses to which packets with a pod's source address may be sent unchanged. */
     Predicate<String> direct() {
       var hops = Set.copyOf(wanted.values());
       return address -> topology.self().addresses().contains(address)
@@ -46,7 +49,7 @@ final class Routing implements AutoCloseable {
           .anyMatch(hop -> hop.tunnelled() && Peer.areAlike(hop.gateway(), underlay.address()));
     }
 
-    /** Of the path to any other pod; empty if it is unknown. */
+    /** Returns the MTU of the path to any other pod; empty if it is unknown. */
     Optional<Integer> mtu() {
       return topology.mode() == Mode.WIREGUARD ? Optional.of(WireGuard.mtu(topology)) : topology.underlays().stream()
           .map(underlay -> tunnels(underlay) ? Tunnel.mtu(underlay) : underlay.mtu()).min(Comparator.naturalOrder())
@@ -95,14 +98,14 @@ final class Routing implements AutoCloseable {
     return Routes.present(JSON.readTree(tools.run("ip", "-j", family, "route", "show", "proto", Routes.PROTOCOL)));
   }
 
-  /** Probes the paths to this network again, and returns false if its route is missing. Any thread. */
+  /** Probes the paths to this network again, and returns false if its route is missing. Thread-safe. */
   boolean checkPath(String network) throws ToolFailure, InterruptedException {
     probe.repeat(network);
     return !routed.contains(network) || !tools.run(
         "ip", Peer.isSix(network) ? "-6" : "-4", "route", "show", "proto", Routes.PROTOCOL, network).isBlank();
   }
 
-  /** Returns the error for each network that has no route. The other networks are not affected by it. */
+  /** Writes the routes, and returns the error for each network that has none. Others are not affected. */
   Map<String, String> apply(Plan plan) throws IOException, InterruptedException {
     var failures = new HashMap<String, String>();
     var present = new TreeMap<>(plan.present());
@@ -140,7 +143,7 @@ final class Routing implements AutoCloseable {
     return probedGateways(plan).values().stream().anyMatch(gateway -> Peer.areAlike(gateway, underlay.address()));
   }
 
-  /** The nodes in this node's subnet, by pod network. */
+  /** Returns the addresses of the nodes in this node's subnet, by pod network. */
   private static Map<String, String> probedGateways(Plan plan) {
     var topology = plan.topology();
     var gateways = new TreeMap<String, String>();

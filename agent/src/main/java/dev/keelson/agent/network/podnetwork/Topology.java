@@ -29,7 +29,7 @@ record Topology(Mode mode, Peer self, List<Peer> peers, List<Underlay> underlays
         .allMatch(underlay -> underlay.reaches(address));
   }
 
-  /** This node's pod network in the family of the address. */
+  /** Returns this node's pod network in the family of the address. */
   Optional<String> ownNetwork(String address) {
     return self.podNetworks().stream().filter(network -> Peer.areAlike(network, address)).findFirst();
   }

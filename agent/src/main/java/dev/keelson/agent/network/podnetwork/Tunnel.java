@@ -11,15 +11,15 @@ import java.util.UUID;
 import java.util.stream.Stream;
 
 /**
- * Carries packets between pods inside packets between their nodes (VXLAN), where direct routes do not work. Nobody has
- * to learn who is where: the card's address of each node's end follows from the node's own. A device speaks IPv4 or
- * IPv6 with other nodes, so there may be two.
+ * Builds the commands for the VXLAN tunnel that carries pod traffic where direct routes do not work. No MAC learning is
+ * needed, because the MAC address of each node's end is derived from the node's IP address. A device uses either IPv4
+ * or IPv6 between nodes, so there may be two.
  */
 final class Tunnel {
   private static final String DEVICE = "keelson-vxlan";
   private static final String DEVICE_OF_SIX = DEVICE + "6";
 
-  /** Headers of Ethernet, VXLAN, UDP and IPv4, or IPv6. */
+  /** The overhead of Ethernet, VXLAN, UDP and IPv4 or IPv6 headers. */
   private static final int HEADER_BYTES = 50;
   private static final int HEADER_BYTES_OF_SIX = 70;
 
@@ -29,12 +29,12 @@ final class Tunnel {
   static final int PORT = 8472;
   static final String SOURCE = NodeIps.VXLAN_SOURCE;
 
-  /** Of a hop, where the digest of the node's address begins. */
+  /** The offset in an IPv6 {@link #hop} at which the hash of the node's address begins. */
   private static final int DIGEST_FROM = 11;
 
   private Tunnel() {}
 
-  /** The addresses to which routers translate that of the node, according to its annotation. */
+  /** Returns the addresses to which NAT translates the node's address, according to its annotation. */
   static List<String> translatedSources(Node node) {
     return Stream.of(node.annotation(SOURCE).split(",", -1))
         .flatMap(text -> IpSyntax.parse(text.strip()).stream()).map(IpSyntax::text).toList();
@@ -44,12 +44,12 @@ final class Tunnel {
     return device.equals(DEVICE) || device.equals(DEVICE_OF_SIX);
   }
 
-  /** The one to nodes with addresses of this kind. */
+  /** Returns the name of the device for nodes with addresses of this family. */
   static String device(String address) {
     return Peer.isSix(address) ? DEVICE_OF_SIX : DEVICE;
   }
 
-  /** How long a packet may be that is carried there. */
+  /** Returns the MTU inside the tunnel. */
   static int mtu(Underlay underlay) {
     return underlay.mtu() - (Peer.isSix(underlay.address()) ? HEADER_BYTES_OF_SIX : HEADER_BYTES);
   }
@@ -67,9 +67,9 @@ final class Tunnel {
   }
 
   /**
-   * Makes this node's end.
+   * Returns the commands that create this node's end.
    *
-   * @param podNetwork whose first address, which no pod gets, is the node's own when it speaks to pods over there
+   * @param podNetwork this node's pod network; its first address, which no pod gets, becomes the device's address
    */
   static List<List<String>> open(Underlay underlay, String podNetwork) {
     var device = device(underlay.address());
@@ -83,12 +83,12 @@ final class Tunnel {
         List.of("ip", "link", "set", device, "up"));
   }
 
-  /** The node's own address in its pod network. */
+  /** Returns the node's own address in its pod network. */
   static String ownAddress(String podNetwork) {
     return podNetwork.replaceFirst("/.*", "");
   }
 
-  /** Tells where another node's end is. */
+  /** Returns the commands that add the forwarding and neighbour entries for another node's end. */
   static List<List<String>> meet(String gateway) {
     var card = card(hop(gateway));
     return List.of(
@@ -96,7 +96,7 @@ final class Tunnel {
         List.of("ip", "neigh", "replace", hop(gateway), "lladdr", card, "dev", device(gateway), "nud", "permanent"));
   }
 
-  /** The contrary, for the hop that a route leads to. */
+  /** Returns the commands that delete the forwarding and neighbour entries for a route's hop. */
   static List<List<String>> forget(String hop) {
     return List.of(
         List.of("bridge", "fdb", "del", card(hop), "dev", device(hop), "self"),
@@ -104,8 +104,8 @@ final class Tunnel {
   }
 
   /**
-   * What routes to a node's pods name: the node's address, or for IPv6 one of the tunnel's own wire, as Linux refuses
-   * the node's when it knows another way there.
+   * Returns the gateway for routes through the tunnel: the node's address, or for IPv6 a link-local address derived
+   * from it, because Linux rejects a gateway that it already reaches through another device.
    */
   static String hop(String gateway) {
     if (!Peer.isSix(gateway)) {
@@ -116,7 +116,7 @@ final class Tunnel {
         + digest.substring(9, 13)).map(IpSyntax::text).orElseThrow();
   }
 
-  /** For IPv4 as the reference plugins make one of a pod's address. */
+  /** Derives a MAC address; for IPv4 in the same way as the CNI reference plugins do from a pod's address. */
   private static String card(String hop) {
     var bytes = InetAddress.ofLiteral(hop).getAddress();
     var digits = HexFormat.ofDelimiter(":");

@@ -9,9 +9,8 @@ import java.util.stream.Stream;
 /**
  * A network on which this node has its address.
  *
- * @param device of the node, such as {@code eth0}
- * @param networks whose addresses are reached there without a router
- * @param mtu how long a packet may be there
+ * @param device the node's interface, such as {@code eth0}
+ * @param networks the networks that the interface reaches without a router
  */
 record Underlay(String device, String address, List<String> networks, int mtu) {
   Underlay {
@@ -19,10 +18,10 @@ record Underlay(String device, String address, List<String> networks, int mtu) {
   }
 
   /**
-   * The first for IPv4 and the first for IPv6; none if the node's address is that of a translator in front of it.
+   * Returns the first underlay of each IP family; none if the node's address belongs to a NAT device in front of it.
    *
-   * @param links what {@code ip -j addr show} told
-   * @param routes what {@code ip -j -6 route show} told: an address of IPv6 often says nothing of its network
+   * @param links the output of {@code ip -j addr show}
+   * @param routes the output of {@code ip -j -6 route show}; an IPv6 address's prefix often does not show its subnet
    */
   static List<Underlay> of(JsonNode links, JsonNode routes, Collection<String> addresses) {
     var all = links.valueStream().flatMap(link -> link.path("addr_info").valueStream()

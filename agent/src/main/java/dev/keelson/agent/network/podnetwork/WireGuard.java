@@ -26,12 +26,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The encrypted tunnel to all other nodes. The private key is stored only in the device, so it survives a restart of
- * the agent, and each boot has a new one. The public key is an annotation of the node. One thread.
+ * Maintains the encrypted tunnel to all other nodes. The private key is stored only in the device, so it survives a
+ * restart of the agent, and each boot has a new one. The public key is an annotation of the node. Only the worker of
+ * {@link PodNetwork} uses it.
  */
 final class WireGuard {
   static final String DEVICE = "keelson-wg";
-  /** Not WireGuard's usual port, which a VPN of the machine may have. */
+  /** Differs from WireGuard's usual port, which a VPN on the machine may use. */
   static final int PORT = 8473;
   /** Where wireguard-go creates its control socket. It leaves the directory behind when it exits. */
   static final Path SOCKETS = Path.of("/run/wireguard");
@@ -40,7 +41,7 @@ final class WireGuard {
   private static final Logger LOG = LoggerFactory.getLogger(WireGuard.class);
   /** 32 bytes in Base64. Nodes write their annotations themselves, and one invalid key would fail all peers. */
   private static final Pattern KEY = Pattern.compile("(?!A{43})[A-Za-z0-9+/]{42}[AEIMQUYcgkosw048]=");
-  /** Headers of WireGuard, UDP and IPv6. With IPv4, this leaves room for the PPPoE of a router. */
+  /** The overhead of WireGuard, UDP and IPv6 headers. With IPv4, this leaves room for the PPPoE of a router. */
   private static final int HEADER_BYTES = 80;
   private static final int ETHERNET_MTU = 1_500;
   /** Routers commonly forget an idle UDP flow after 30 seconds. */

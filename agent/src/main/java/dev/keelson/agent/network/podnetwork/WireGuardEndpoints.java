@@ -10,12 +10,13 @@ import java.util.stream.Stream;
 
 /**
  * Decides when a peer's endpoint is written. WireGuard learns endpoints from authenticated packets, and only a learned
- * one leads through NAT, so an endpoint is replaced only if the peer is silent or has moved. No I/O; one thread.
+ * one leads through NAT, so an endpoint is replaced only if the peer is silent or has moved. Does no I/O. Only the
+ * worker of {@link PodNetwork} uses it.
  */
 final class WireGuardEndpoints {
-  /** A session lasts no longer, and keepalives make a live peer renew it before. */
+  /** The longest lifetime of a session. Keepalives make a live peer renew it earlier. */
   private static final Duration SILENCE_MAX = Duration.ofMinutes(3);
-  /** Enough for several handshake attempts. */
+  /** How long each endpoint is tried: enough for several handshake attempts. */
   private static final Duration TRIAL = Duration.ofSeconds(20);
   private static final String NONE = "(none)";
 
@@ -26,7 +27,7 @@ final class WireGuardEndpoints {
 
   private final Map<String, Tracked> tracked = new HashMap<>();
 
-  /** The peers in the output of {@code wg show DEVICE dump}, by public key. */
+  /** Parses the peers in the output of {@code wg show DEVICE dump}, by public key. */
   static Map<String, Observed> parse(String dump) {
     var peers = new HashMap<String, Observed>();
     dump.lines().skip(1).map(line -> line.split("\t", -1)).filter(fields -> !fields[2].equals(NONE))
@@ -34,7 +35,7 @@ final class WireGuardEndpoints {
     return peers;
   }
 
-  /** Where a peer may be reached, the likeliest first. Many routers do not loop their own public address back. */
+  /** Returns a peer's possible endpoints, the likeliest first. Many routers do not support hairpin NAT. */
   static List<String> candidates(Topology topology, List<String> ownExternal, Peer peer, List<String> peerExternal) {
     var own = topology.self().addresses();
     var internal = own.stream().flatMap(address -> peer.gateway(address).stream()).limit(1).toList();
@@ -45,7 +46,7 @@ final class WireGuardEndpoints {
         .map(address -> (Peer.isSix(address) ? "[" + address + "]" : address) + ":" + WireGuard.PORT).toList();
   }
 
-  /** The endpoints to write. All maps are by public key. */
+  /** Returns the endpoints to write. All maps are by public key. */
   Map<String, String> changes(Map<String, List<String>> candidates, Map<String, Observed> device, Instant now) {
     tracked.keySet().retainAll(candidates.keySet());
     var changes = new HashMap<String, String>();

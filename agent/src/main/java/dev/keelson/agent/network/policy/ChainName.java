@@ -5,10 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.keelson.orchestrator.object.ObjectKey;
 import java.util.UUID;
 
-/**
- * Names chains after their policy, so that people can find them. The kernel allows 255 characters, and a policy's name
- * may use all of them.
- */
+/** Names chains after their policy, so that people can find them. Long names are hashed to fit 255 characters. */
 final class ChainName {
   private static final int POLICY_CHARACTERS_MAX = 120;
 
@@ -20,7 +17,7 @@ final class ChainName {
         : name.substring(0, POLICY_CHARACTERS_MAX) + "/" + UUID.nameUUIDFromBytes(name.getBytes(UTF_8)));
   }
 
-  /** Of the chain of a pod: a colon may not stand in names. */
+  /** Returns the name of a pod's chain. Names must not contain colons. */
   static String of(Direction direction, String address) {
     return direction.word() + "-pod/" + address.replace(':', '.');
   }

@@ -27,27 +27,27 @@ enum Direction {
     this.other = other;
   }
 
-  /** Its name in {@code policyTypes}. */
+  /** Returns the value in {@code policyTypes}. */
   PolicyType type() {
     return type;
   }
 
-  /** How rules and names call it. */
+  /** Returns the word used in rules and chain names. */
   String word() {
     return word;
   }
 
-  /** The address in a packet that is the pod's. */
+  /** Returns the packet field that has the pod's address. */
   String own() {
     return own;
   }
 
-  /** The address in a packet that is the other side's. */
+  /** Returns the packet field that has the peer's address. */
   String other() {
     return other;
   }
 
-  /** Addresses on a pod's side of such a packet that the API does not know, such as link-local and multicast ones. */
+  /** Returns the addresses of a pod that the API does not list, such as link-local and multicast ones. */
   List<String> nameless(Family family) {
     return switch (family) {
       case IPV4 -> this == INGRESS ? List.of("224.0.0.0/4", "255.255.255.255") : List.of();
@@ -60,7 +60,7 @@ enum Direction {
         : policy.spec().egress().stream().map(rule -> new Rule(rule.to(), rule.ports())).toList();
   }
 
-  /** Whether the policy isolates its pods so. Older clients do not say it: then it is what the policy has rules for. */
+  /** Whether the policy isolates its pods in this direction. Without {@code policyTypes}, the API's default applies. */
   boolean isMeant(NetworkPolicy policy) {
     var types = policy.spec().policyTypes();
     return types.isEmpty()

@@ -29,15 +29,16 @@ import java.util.stream.Stream;
 
 /**
  * Enforces network policies for the pods of a node. The rules stay when the agent stops; pods that start while it is
- * down cannot be reached until it runs again.
+ * down cannot be reached until it runs again. The worker of its {@link RuleSync} computes and writes the rules;
+ * informers only wake it.
  */
 public final class NetworkPolicies implements AutoCloseable {
-  /** Loading another firewall may have deleted the rules. */
+  /** The time between full rewrites, because loading another firewall may have damaged the rules. */
   private static final Duration HEALING = Duration.ofSeconds(30);
   /** Refused policies are retried every five minutes, because finding them again is costly. */
   private static final int HEALINGS_PER_RETRY = 10;
 
-  /** Missing where the kernel was started without IPv6. */
+  /** This file is missing if the kernel was started without IPv6. */
   private static final Path IPV6 = Path.of("/proc/net/if_inet6");
 
   private final PolicySettings settings;
@@ -66,10 +67,10 @@ public final class NetworkPolicies implements AutoCloseable {
   }
 
   /**
-   * Starts.
+   * Starts enforcing.
    *
-   * @param client with the right to watch policies, pods and namespaces
-   * @param nodes of the whole cluster; closed by the caller
+   * @param client a client that may watch policies, pods and namespaces
+   * @param nodes all nodes of the cluster; the caller closes the informer
    */
   public static NetworkPolicies start(PolicySettings settings, ApiClient client, TypedInformer<Node> nodes,
       InstantSource clock, RandomGenerator random, RuleReporter reporter) {
@@ -90,7 +91,7 @@ public final class NetworkPolicies implements AutoCloseable {
     return started;
   }
 
-  /** Completes when the node has addresses for pods, and the policies that there were then hold for these. */
+  /** Completes when the node has a pod CIDR, and the policies known at that time are enforced for it. */
   public CompletableFuture<Void> ready() {
     return ready;
   }
@@ -136,7 +137,7 @@ public final class NetworkPolicies implements AutoCloseable {
     }
   }
 
-  /** None if the cluster has switched enforcement off. */
+  /** Returns the policies to enforce; none if the cluster has switched enforcement off. */
   private Collection<NetworkPolicy> enforced() {
     boolean on = nodes.lister().get(ObjectKey.of(settings.nodeName())).map(ClusterNetwork::of)
         .map(ClusterNetwork::networkPolicy).orElse(true);

@@ -11,7 +11,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** All pods that policies can select, by namespace. */
+/** An immutable snapshot of all pods that policies can select, by namespace. */
 final class PodsByNamespace {
   private static final Comparator<PolicyPod> YOUNGEST_FIRST =
       Comparator.comparing(PolicyPod::born).reversed().thenComparing(PolicyPod::key);
@@ -21,18 +21,14 @@ final class PodsByNamespace {
   private final Map<String, Map<String, String>> namespaces;
   private final Map<String, List<PolicyPod>> members;
 
-  /**
-   * As one moment had it.
-   *
-   * @param namespaces the labels of each
-   */
+  /** @param namespaces the labels of each namespace */
   PodsByNamespace(Map<String, Map<String, String>> namespaces, Collection<PolicyPod> members) {
     this.namespaces = namespaces;
     this.members = members.stream()
         .collect(Collectors.groupingBy(member -> member.key().namespace(), TreeMap::new, Collectors.toList()));
   }
 
-  /** The youngest first. */
+  /** Returns the node's pods, the newest first. */
   Stream<PolicyPod> onNode(String node) {
     return all().filter(member -> member.node().equals(node)).sorted(YOUNGEST_FIRST);
   }
@@ -41,12 +37,12 @@ final class PodsByNamespace {
     return members.values().stream().flatMap(List::stream);
   }
 
-  /** Those that the policy applies to. */
+  /** Returns the pods that the policy applies to. */
   Stream<PolicyPod> selected(NetworkPolicy policy) {
     return matching(policy.namespace(), LabelSelector.of(policy.spec().podSelector()));
   }
 
-  /** Those that a peer of a policy means: without selector of namespaces, it speaks of its own. */
+  /** Returns the pods that a peer selects. Without a namespace selector, it selects in the policy's namespace. */
   Stream<PolicyPod> selected(String namespace, NetworkPolicyPeer peer) {
     if (!peer.hasNamespaceSelector()) {
       return matching(namespace, LabelSelector.of(peer.podSelector()));

@@ -15,8 +15,8 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * The rules of one policy for one direction, as a chain for all of its pods on this node. Selected pods are elements of
- * sets, so a started or deleted pod only changes an element.
+ * Builds the rules of one policy for one direction, as a chain for all of its pods on this node. Selected pods are
+ * elements of sets, so a started or deleted pod only changes an element.
  */
 final class PolicyChain {
   private static final Container PODS = Container.set("ADDRESS");
@@ -43,7 +43,7 @@ final class PolicyChain {
     this.ip = ruleSetBuilder.family().ip();
   }
 
-  /** The way there. */
+  /** Adds the chain, and returns the verdict that jumps to it. */
   String write() {
     var policyRules = direction.rules(policy);
     if (policyRules.size() > RULES_MAX) {
@@ -69,7 +69,7 @@ final class PolicyChain {
     return rules;
   }
 
-  /** One condition for each kind of peer; without any, everything matches. */
+  /** Returns one match for all selected pods and one for each IP block. Without peers, everything matches. */
   private List<String> peers(List<NetworkPolicyPeer> peers, String part) {
     if (peers.isEmpty()) {
       return List.of("");
@@ -105,7 +105,7 @@ final class PolicyChain {
     return Network.parse(text).orElseThrow(() -> new IllegalArgumentException("\"" + text + "\" is not a valid CIDR"));
   }
 
-  /** A condition for each protocol, and one for ports that have names; without any, every packet is meant. */
+  /** Returns one match for each protocol and one for named ports. Without ports, everything matches. */
   private List<String> ports(Direction.Rule rule, String part) {
     if (rule.ports().isEmpty()) {
       return List.of("");
@@ -135,7 +135,7 @@ final class PolicyChain {
     return conditions;
   }
 
-  /** A name means what the pod calls so that is asked: the policy's own, or the one that they ask. */
+  /** Resolves a named port in the destination pods: the policy's own for ingress, the peers for egress. */
   private void put(Direction.Rule rule, String set, String port, String protocol) {
     Supplier<Stream<PolicyPod>> asked = () -> direction == Direction.INGRESS
         ? podsByNamespace.selected(policy)

@@ -14,17 +14,16 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A pod as network policies see it.
+ * The fields of a pod that network policies need.
  *
- * @param born when it was created; of two pods with one address, the address is the younger's
- * @param labels as the API has them
+ * @param born the creation timestamp; if two pods have the same address, it belongs to the newer one
  */
 record PolicyPod(ObjectKey key, String born, String node, Map<String, String> labels, List<String> addresses,
     List<Port> ports) {
   /** A port that has a name. */
   record Port(String name, String protocol, int number) {}
 
-  /** None for a pod that has no address of its own: it has not got it yet, gave it back, or uses its node's. */
+  /** Returns empty for a pod without its own address: it has none yet, has terminated, or uses the host network. */
   static Optional<PolicyPod> of(Pod pod) {
     var spec = pod.spec();
     var status = pod.status();

@@ -13,7 +13,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.random.RandomGenerator;
 
-/** Watches all pods and namespaces of the cluster, and keeps what network policies need. */
+/** Watches all pods and namespaces of the cluster, and keeps what network policies need. Thread-safe. */
 final class PolicyPods implements AutoCloseable {
   private final TypedInformer<Pod> pods;
   private final TypedInformer<Namespace> namespaces;
@@ -27,11 +27,7 @@ final class PolicyPods implements AutoCloseable {
     namespaces = TypedInformer.start(client, Namespace.TYPE, Selection.ALL, random);
   }
 
-  /**
-   * Starts.
-   *
-   * @param news runs after each change that may affect policies
-   */
+  /** @param news runs after each change that may affect policies */
   static PolicyPods start(ApiClient client, RandomGenerator random, Runnable news) {
     var book = new PolicyPods(client, random, news);
     book.pods.listen((before, after) -> book.note(ObjectKey.of(after.or(() -> before).orElseThrow()), after));

@@ -15,8 +15,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Writes the rules of all policies for the pods of a node. They only apply to forwarded packets, so traffic between the
- * node itself and its pods, such as probes, is always allowed.
+ * Builds the rules of all policies for the pods of a node. They only apply to forwarded packets, so traffic between the
+ * node itself and its pods, such as probes, is always allowed. Each instance lives for one call.
  */
 final class PolicyRules {
   private static final String TABLE = "keelson-policies";
@@ -31,7 +31,7 @@ final class PolicyRules {
     this.podsByNamespace = podsByNamespace;
   }
 
-  /** The same for the same input; nothing while there are no policies at all. */
+  /** Returns equal rules for equal input, and an empty table if there are no policies. */
   static RuleSet of(Collection<NetworkPolicy> policies, PodsByNamespace podsByNamespace, ProtectedNode protectedNode,
       Family family) {
     var rules = new PolicyRules(new RuleSetBuilder(TABLE, family), podsByNamespace);
@@ -48,26 +48,26 @@ final class PolicyRules {
   }
 
   /**
-   * Answers pass, and what belongs to a connection that is allowed. What is asked is looked at packet by packet, so
-   * that a new policy ends connections that it does not allow.
+   * Adds the base chain. Replies and related packets pass. Each packet in the original direction is checked, so that a
+   * new policy cuts the connections that it does not allow.
    */
   private void frame(Direction direction, ProtectedNode protectedNode, List<PolicyPod> here) {
     var pods = direction.word() + "-pods";
     draft.container(pods, VERDICTS);
     var side = draft.family().ip() + " " + direction.own() + " ";
     var rules = new ArrayList<>(List.of("ct direction reply accept", "ct state related accept"));
-    if (draft.family() == Family.IPV6) { // as IPv4 has ARP, which does not come here
+    if (draft.family() == Family.IPV6) { // allowed like ARP, which never reaches this chain
       rules.add("icmpv6 type { nd-neighbor-solicit, nd-neighbor-advert } accept");
     }
     rules.add(side + "vmap @" + pods);
     rules.add("meta mark " + SelfTestMark.VALUE + " accept");
-    // A pod that has just got its address is closed until its policies are known here.
+    // A pod that has just got its address is blocked until its policies are known here.
     protectedNode.exclusiveNetworks(draft.family(), here).forEach(network -> rules.add(side + network + " drop"));
-    // Addresses by which pods on one bridge reach each other and that no policy can name.
+    // Drop the addresses by which pods on one bridge reach each other and that no policy can name.
     if (here.stream().anyMatch(member -> isIsolated(direction, member))) {
       direction.nameless(draft.family()).forEach(network -> rules.add(side + network + " drop"));
     }
-    // What one chain accepts, the next one still looks at.
+    // A packet that one direction's base chain accepts still passes through the other's.
     draft.baseChain(direction.word(), "filter hook forward priority 0", rules);
   }
 

@@ -5,7 +5,7 @@ import dev.keelson.agent.linux.tool.Tools;
 /**
  * Settings of {@link NetworkPolicies}.
  *
- * @param nodeName as the API has it
- * @param tools run where the node's network is
+ * @param nodeName the name of the Node object
+ * @param tools runs programs in the node's network namespace
  */
 public record PolicySettings(String nodeName, Tools tools) {}

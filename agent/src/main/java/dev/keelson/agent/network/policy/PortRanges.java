@@ -5,7 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Port ranges of one protocol without overlaps, as the kernel's sets require. */
+/** Merges the port ranges of one protocol, because the kernel's sets reject overlaps. Not thread-safe. */
 final class PortRanges {
   private record Range(int first, int last) {}
 
@@ -15,7 +15,7 @@ final class PortRanges {
     ranges.add(new Range(first, last));
   }
 
-  /** {@code { 80, 8000-8100 }}. */
+  /** Returns an nftables set such as {@code { 80, 8000-8100 }}. */
   @Override
   public String toString() {
     var merged = new ArrayList<Range>();

@@ -10,7 +10,7 @@ import java.util.List;
 /**
  * The node whose pods are protected.
  *
- * @param podNetworks where its pods have their addresses
+ * @param podNetworks the node's pod CIDRs
  * @param isForeign whether another plugin provides the pod network, which need not use those ranges
  */
 record ProtectedNode(String node, List<String> podNetworks, boolean isForeign) {
@@ -25,8 +25,8 @@ record ProtectedNode(String node, List<String> podNetworks, boolean isForeign) {
   }
 
   /**
-   * The ranges in which only pods of this node have addresses. None if its pods show that the network ignores them, as
-   * Calico does: pods of other nodes may then have such an address.
+   * Returns the ranges in which only pods of this node have addresses. None if its pods show that the network ignores
+   * them, as Calico does: pods of other nodes may then have such an address.
    */
   List<String> exclusiveNetworks(Family family, List<PolicyPod> here) {
     var own = podNetworks.stream().filter(network -> Family.of(network) == family).toList();

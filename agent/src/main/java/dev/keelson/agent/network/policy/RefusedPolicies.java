@@ -16,19 +16,19 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The policies whose rules cannot be written. Such a policy still isolates its pods, but allows nothing: leaving it out
- * would open them to everybody. One thread.
+ * Tracks the policies whose rules cannot be written. Such a policy still isolates its pods, but allows nothing: leaving
+ * it out would open them to everybody. Only the worker of {@link NetworkPolicies} uses it.
  */
 final class RefusedPolicies {
   private final RuleReporter reporter;
-  /** The spec of each as it was refused. A policy with another spec gets a new try. */
+  /** The refused spec of each policy. A policy is tried again when its spec changes. */
   private final Map<ObjectKey, NetworkPolicySpec> specs = new HashMap<>();
 
   RefusedPolicies(RuleReporter reporter) {
     this.reporter = reporter;
   }
 
-  /** The policies to enforce, with the refused ones closed. */
+  /** Returns the policies to enforce, with each refused one replaced by a policy that allows nothing. */
   List<NetworkPolicy> effective(Collection<NetworkPolicy> policies) {
     var still = policies.stream().filter(policy -> policy.spec().equals(specs.get(ObjectKey.of(policy))))
         .map(ObjectKey::of).collect(Collectors.toSet());
@@ -48,7 +48,7 @@ final class RefusedPolicies {
     });
   }
 
-  /** Gives all of them another try, and returns whether there were any. The kernel or their pods may have changed. */
+  /** Forgets all refusals, because the kernel or the pods may have changed. Returns whether there were any. */
   boolean retry() {
     boolean any = !specs.isEmpty();
     specs.clear();
@@ -68,7 +68,7 @@ final class RefusedPolicies {
     return closed;
   }
 
-  /** If it is not, the policy may mean any pod of its namespace. */
+  /** A policy with an invalid selector may be meant for any pod of its namespace. */
   private static boolean hasReadableSelector(NetworkPolicy policy) {
     try {
       var _ = LabelSelector.of(policy.spec().podSelector());

@@ -7,9 +7,9 @@ import dev.keelson.orchestrator.object.ObjectKey;
 import java.util.List;
 import java.util.Map;
 
-/** Applies plans to the kernel. Called by one thread. */
+/** Writes the plans of services to the kernel. Only the worker of {@link ServiceProxy} calls it. */
 public interface Backend {
-  /** Writes what has changed; everything at first, after a failure, and when the node is elsewhere. */
+  /** Writes the changed services, or all of them unless {@link PlanChange#restIsWritten}. */
   void apply(PlanChange change) throws ToolFailure, InterruptedException;
 
   /** Throws if the kernel would refuse the rules of these services. Changes nothing. */
@@ -21,6 +21,6 @@ public interface Backend {
   /** Whether no other program has deleted the rules. At rest it starts no program. */
   boolean isIntact() throws InterruptedException;
 
-  /** Takes away what there is of it, if anything: packets are led otherwise now. */
+  /** Removes this backend's rules, if there are any, because another backend or proxy is now in use. */
   void remove() throws InterruptedException;
 }

@@ -13,19 +13,20 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Lists and deletes entries of the kernel's connection tracking. Any thread; blocks. */
+/** Lists and deletes entries of the kernel's connection tracking. Thread-safe; blocks. */
 record Conntrack(Tools tools) {
   private static final Logger LOG = LoggerFactory.getLogger(Conntrack.class);
 
   /**
-   * Most entries of a busy node are closed ones. An entry that is half closed, as when a client has given up, would
-   * route the next connection from the same port to its endpoint.
+   * The TCP states to list; most entries of a busy node are closed. An entry that is half closed, as when a client has
+   * given up, would route the next connection from the same port to its endpoint.
    */
   private static final List<String> OPEN_STATES = List.of("ESTABLISHED", "SYN_SENT", "FIN_WAIT", "CLOSE_WAIT");
 
   /**
    * Deletes the entries that these arguments select, which resets TCP connections: the client's next packet is rejected
-   * or reaches another endpoint. A client that only waits for a response would never send one, so it is made to.
+   * or reaches another endpoint. A client that only waits for a response would never send one, so a challenge packet
+   * provokes it.
    */
   void forget(List<String> flow) throws InterruptedException {
     try {

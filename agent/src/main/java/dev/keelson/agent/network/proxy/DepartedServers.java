@@ -16,11 +16,11 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Ends the connections to API servers that have left the Service {@code kubernetes}. A machine without power does not
+ * Resets the connections to API servers that have left the Service {@code kubernetes}. A machine without power does not
  * close them. Without its conntrack entry, the next packet of such a connection reaches a live server, which resets it.
  *
  * <p>A server that is shutting down or overloaded leaves too, but still responds. Without the entry, its response would
- * be lost, and the client would wait until its next TCP keep-alive. So a machine that is up gets time.
+ * be lost, and the client would wait until its next TCP keep-alive. So a machine that is up gets a grace period.
  *
  * <p>Each server that has left has a worker "departed server". All methods are for any thread.
  */
@@ -35,7 +35,7 @@ final class DepartedServers implements AutoCloseable {
   private final Flows flows;
   private final Map<ProxyEndpoint, Worker> waiting = new HashMap<>();
 
-  /** Deletes the entries that these arguments select. */
+  /** Deletes the conntrack entries that these arguments select. */
   interface Flows {
     void forget(List<String> flow) throws InterruptedException;
   }
@@ -45,7 +45,7 @@ final class DepartedServers implements AutoCloseable {
     this.flows = flows;
   }
 
-  /** Takes the plans of that Service before and after a change. Does not block. */
+  /** Handles a change of the plans of the Service {@code kubernetes}. Does not block. */
   synchronized void update(List<PortPlan> before, List<PortPlan> after) {
     waiting.values().removeIf(Worker::hasEnded);
     var present = after.stream().flatMap(plan -> plan.answering().stream()).toList();
@@ -56,7 +56,7 @@ final class DepartedServers implements AutoCloseable {
     }
   }
 
-  /** The first run probes the server, and the second ends its connections. */
+  /** The first run probes the server, and the second resets its connections. */
   private final class Departure implements Task {
     private final PortPlan plan;
     private final ProxyEndpoint server;
@@ -80,7 +80,7 @@ final class DepartedServers implements AutoCloseable {
     }
   }
 
-  /** Whether its kernel responds, which does not depend on the load. */
+  /** Whether the server's kernel responds, which does not depend on the load. */
   private static boolean isUp(ProxyEndpoint server) {
     try (var _ = GoDialer.connect(server.address(), server.port(), PROBE_MAX)) {
       return true;

@@ -25,13 +25,13 @@ import org.slf4j.LoggerFactory;
 public final class HealthPort implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(HealthPort.class);
 
-  /** Requests of health checks are small and quick; all others are rejected. */
+  /** Health checks are small and quick; requests beyond these limits are dropped. */
   private static final int HEAD_CHARACTERS_MAX = 8_192;
 
   private static final Duration PATIENCE = Duration.ofSeconds(5);
   private static final int CLIENTS_MAX = 100;
 
-  /** Between attempts to bind a port that is in use. */
+  /** The delay between attempts to bind a port that is in use. */
   private static final Duration PAUSE = Duration.ofSeconds(2);
 
   private final InetSocketAddress address;
@@ -41,10 +41,10 @@ public final class HealthPort implements AutoCloseable {
   private boolean closed;
 
   /**
-   * As kube-proxy says it.
+   * An HTTP response in kube-proxy's format.
    *
    * @param status such as {@code 200 OK}
-   * @param headers each with its end of line
+   * @param headers the header lines, each ending with CRLF
    */
   public record Answer(String status, String headers, String body) {
     static Answer json(boolean well, String headers, String body) {
@@ -67,11 +67,7 @@ public final class HealthPort implements AutoCloseable {
     this.answers = answers;
   }
 
-  /**
-   * Starts listening. If the port is in use, retries in the background.
-   *
-   * @param answers for each path
-   */
+  /** Starts listening, or retries in the background if the port is in use. {@code answers} responds to each path. */
   public static HealthPort open(InetSocketAddress address, Function<String, Answer> answers) {
     var port = new HealthPort(address, answers);
     try {

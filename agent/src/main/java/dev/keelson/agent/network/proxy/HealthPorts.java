@@ -11,8 +11,8 @@ import java.util.Map;
 import java.util.function.BooleanSupplier;
 
 /**
- * Tells load balancers whether this node has endpoints of a service with {@code externalTrafficPolicy: Local}, on the
- * service's {@code healthCheckNodePort}.
+ * Reports to load balancers whether this node has endpoints of a service with {@code externalTrafficPolicy: Local}, on
+ * the service's {@code healthCheckNodePort}. Thread-safe.
  */
 public final class HealthPorts implements AutoCloseable {
   private final String node;

@@ -24,14 +24,14 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Writes chains with kube-proxy's names, using the machine's {@code iptables}. */
+/** Writes chains with kube-proxy's names, using the machine's {@code iptables}. Only the proxy's worker uses it. */
 public final class IptablesBackend implements Backend {
   private static final Logger LOG = LoggerFactory.getLogger(IptablesBackend.class);
 
   /** Chains of one service or endpoint, also in kube-proxy's later layouts. */
   static final Pattern OF_SERVICES = Pattern.compile("KUBE-(EXT|FW|SEP|SVC|SVL|XLB)-[A-Z2-7]+");
 
-  /** Where the kernel's own chains lead to ours: table, chain, condition, comment, target. */
+  /** The jumps from built-in chains to the proxy's: table, chain, conntrack state, comment, target. */
   private static final List<List<String>> JUMPS = List.of(
       List.of("nat", "PREROUTING", "", "kubernetes service portals", "KUBE-SERVICES"),
       List.of("nat", "OUTPUT", "", "kubernetes service portals", "KUBE-SERVICES"),
@@ -43,13 +43,13 @@ public final class IptablesBackend implements Backend {
       List.of("filter", "FORWARD", "NEW", "kubernetes externally-visible service portals", "KUBE-EXTERNAL-SERVICES"),
       List.of("filter", "OUTPUT", "NEW", "kubernetes service portals", "KUBE-SERVICES"),
       List.of("filter", "OUTPUT", "", "", "KUBE-FIREWALL"));
-  /** One jump of each table. */
+  /** One jump in each table, whose absence shows that the table was flushed. */
   private static final List<List<String>> MARKERS = List.of(JUMPS.getFirst(), JUMPS.getLast());
 
   private final Tools tools;
   private final Layout layout;
 
-  /** Asked again when all are needed. */
+  /** Computes all chains of a family again for a full rewrite. */
   private final Map<Family, Supplier<Chains>> applied = new EnumMap<>(Family.class);
   private final ChainStates states;
   private List<Optional<String>> seen = List.of();
@@ -141,12 +141,12 @@ public final class IptablesBackend implements Backend {
 
   private void writeAll(Family family, Chains chains) throws ToolFailure, InterruptedException {
     restore(family, RestoreScript.all(chains));
-    for (var jump : JUMPS.reversed()) { // each is put before the others
+    for (var jump : JUMPS.reversed()) { // each is inserted at the top
       open(family, jump);
     }
   }
 
-  /** Unused chains may stay. One is removed as a marker, so that the next start knows that this was done. */
+  /** Removes the jumps. Unused chains stay, except one whose absence shows the next start that this was done. */
   @Override
   public void remove() throws InterruptedException {
     for (var family : Family.values()) {
@@ -167,7 +167,7 @@ public final class IptablesBackend implements Backend {
     try {
       tools.run(command(family, jump, "-D", rule(jump)));
     } catch (ToolFailure missing) {
-      // It is already closed.
+      // The jump does not exist.
     }
   }
 
@@ -178,7 +178,7 @@ public final class IptablesBackend implements Backend {
         List.of("-j", jump.get(4))).flatMap(List::stream).toList();
   }
 
-  /** Once, however often this is called. */
+  /** Inserts the jump unless it exists. */
   private void open(Family family, List<String> jump) throws ToolFailure, InterruptedException {
     var rule = rule(jump);
     try {

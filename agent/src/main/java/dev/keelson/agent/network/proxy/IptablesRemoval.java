@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 
 /** Removes the chains of {@link IptablesBackend} and of the CNI plugin for host ports, with the rules that use them. */
 public final class IptablesRemoval {
-  /** iptables creates it at its first use. */
+  /** The lock file that iptables creates at its first use. */
   public static final Path LOCK = Path.of("/run/xtables.lock");
   private static final Pattern OF_PROXY = Pattern.compile(
       "KUBE-(SERVICES|EXTERNAL-SERVICES|NODEPORTS|POSTROUTING|FIREWALL|FORWARD|MARK-MASQ|MARK-DROP)");
@@ -23,7 +23,7 @@ public final class IptablesRemoval {
 
   private IptablesRemoval() {}
 
-  /** Keeps the chains in {@code before}, which are named like {@code ip nat KUBE-SERVICES}. */
+  /** Removes the chains, except those in {@code before}, which are named like {@code ip nat KUBE-SERVICES}. */
   public static void remove(Tools tools, Collection<String> before) throws IOException, InterruptedException {
     if (Stream.of("/usr/sbin", "/sbin", "/usr/local/sbin", "/usr/bin")
         .noneMatch(directory -> Files.exists(Path.of(directory, "iptables-save")))) {
@@ -37,7 +37,7 @@ public final class IptablesRemoval {
     }
   }
 
-  /** The input of {@code iptables-restore --noflush}, for the output of {@code iptables-save}. */
+  /** Returns the input of {@code iptables-restore --noflush}, for the output of {@code iptables-save}. */
   static String script(String family, String saved, Collection<String> before) {
     var script = new StringBuilder();
     for (var table : saved.split("(?m)^(?=\\*)", -1)) {

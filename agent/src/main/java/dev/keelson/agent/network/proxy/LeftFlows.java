@@ -15,11 +15,11 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Which flows of datagrams, left by an earlier life, lead to nobody now. Others go on: to programs that speak by QUIC,
- * they are connections.
+ * Finds the UDP conntrack entries from before the agent's start whose endpoint no longer exists. All others are kept,
+ * because they are connections for protocols such as QUIC. Each instance lives for one call.
  */
 final class LeftFlows {
-  /** Who answers for each address and port, and for each port of the node. */
+  /** The endpoints of each service address and port, and of each node port. */
   private final Map<InetSocketAddress, Set<InetSocketAddress>> portsByAddress = new HashMap<>();
   private final Map<Integer, Set<InetSocketAddress>> nodePorts = new HashMap<>();
 
@@ -32,7 +32,7 @@ final class LeftFlows {
   }
 
   /**
-   * The arguments of {@code conntrack} for each kind of flow in its listing.
+   * Returns the {@code conntrack} arguments that delete the stale flows in its listing.
    *
    * @param own the node's addresses
    */

@@ -16,13 +16,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Writes nftables rules: each change is one transaction of {@code nft} for each address family. */
+/** Writes nftables rules, in one transaction per change and address family. Only the proxy's worker uses it. */
 public final class NftablesBackend implements Backend {
   private final Tools tools;
   private final Tables tables;
   private final Map<Family, PartedRules<ObjectKey>> rules = new EnumMap<>(Family.class);
 
-  /** Whether an earlier life, or a change that failed, may have left rules that no service needs. */
+  /** Whether an earlier agent, or a change that failed, may have left rules that no service needs. */
   private boolean unsure = true;
 
   public NftablesBackend(Tools tools) {

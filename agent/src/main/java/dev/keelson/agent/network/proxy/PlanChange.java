@@ -11,23 +11,23 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * What the kernel is to do, and what of that is new.
+ * The desired plans of all services, and which of them have changed.
  *
- * @param services the plans of each
- * @param former those that the kernel has, of services whose plans are others now; empty for a new service
- * @param restIsWritten whether the kernel has the rules of all other services; not at first, after a failure, and when
- *     the node is elsewhere
+ * @param services the plans of each service
+ * @param former the plans that the kernel has for each changed service; an empty list for a new service
+ * @param restIsWritten whether the kernel has the rules of all other services; false at first, after a failure, and
+ *     after the {@link NodeLocation} has changed
  */
 public record PlanChange(NodeLocation place, SortedMap<ObjectKey, List<PortPlan>> services,
     SortedMap<ObjectKey, List<PortPlan>> former, boolean restIsWritten) {
-  /** The present plans of the services that have changed. */
+  /** Returns the new plans of the services that have changed. */
   SortedMap<ObjectKey, List<PortPlan>> next() {
     var next = new TreeMap<ObjectKey, List<PortPlan>>();
     former.keySet().forEach(key -> next.put(key, services.getOrDefault(key, List.of())));
     return next;
   }
 
-  /** Whether there may be something to write for such addresses, of which the node may have none at all. */
+  /** Whether there may be rules to write for this family. A node may have no IPv6 at all. */
   boolean concerns(Family family) {
     return family == Family.IPV4 || concerns(flat(restIsWritten ? next() : services), family);
   }

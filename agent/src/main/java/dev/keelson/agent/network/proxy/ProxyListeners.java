@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** Keeps the ports of the proxy open while the cluster uses it; otherwise another proxy needs them. Any thread. */
+/** Keeps the proxy's ports open while the cluster uses it; otherwise another proxy needs them. Thread-safe. */
 public final class ProxyListeners implements AutoCloseable {
   private final Supplier<Ports> opener;
   private Runnable silence = () -> { };

@@ -13,7 +13,10 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.LinkedBlockingQueue;
 
-/** How long the proxy takes to write its rules, under kube-proxy's names. Any thread; one runs the syncs. */
+/**
+ * Measures the proxy's syncs, under kube-proxy's names. Only the proxy's worker calls {@link #measure}; the other
+ * methods are thread-safe.
+ */
 final class ProxyMetrics {
   private static final String TRIGGER_TIME = "endpoints.kubernetes.io/last-change-trigger-time";
 

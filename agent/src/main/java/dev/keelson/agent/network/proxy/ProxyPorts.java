@@ -17,18 +17,18 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
- * kube-proxy's own ports: load balancers of clouds ask at one whether the node leads packets on, and people on the node
- * at the other how it does so.
+ * Serves kube-proxy's two ports: health checks for cloud load balancers at 10256, and metrics and the proxy mode at
+ * 127.0.0.1:10249. Opened and closed under the lock of {@link ProxyListeners}; each request has its own thread.
  */
 public final class ProxyPorts implements AutoCloseable {
   private static final InetSocketAddress HEALTH = new InetSocketAddress(10_256);
   private static final InetSocketAddress STATUS = new InetSocketAddress(InetAddress.getLoopbackAddress(), 10_249);
 
-  /** As Go prints a time. */
+  /** Go's default time format. */
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss.SSSSSSSSS '+0000 UTC'", Locale.ROOT).withZone(ZoneOffset.UTC);
 
-  /** The cluster's autoscaler takes such a node away. */
+  /** The taint of a node that the cluster autoscaler is about to remove. */
   private static final String LEAVING = "ToBeDeletedByClusterAutoscaler";
 
   private final ProxySettings.Mode mode;
@@ -51,7 +51,7 @@ public final class ProxyPorts implements AutoCloseable {
    * Opens both ports. One that another process uses, such as kube-proxy, is retried until it is free.
    *
    * @param healthy whether the service proxy's rules are up to date
-   * @param node as the API has it
+   * @param node supplies this node's Node object
    */
   public static ProxyPorts open(ProxySettings.Mode mode, BooleanSupplier healthy,
       Supplier<Optional<Node>> node, InstantSource clock, Supplier<List<Family>> metrics) {

@@ -8,20 +8,20 @@ import java.util.Optional;
 /**
  * Settings of the service proxy.
  *
- * @param nodeName as the API has it
- * @param mode how the kernel is told
- * @param layout of chains, in the mode that has them
- * @param agentPort of the agent's API
+ * @param nodeName the name of the Node object
+ * @param mode the backend
+ * @param layout the layout of chains in iptables mode
+ * @param agentPort the port of the agent's API
  * @param dns where the node's DNS server listens; queries for port 53 of that address are redirected there
- * @param tools run where the node's network is
+ * @param tools runs programs in the node's network namespace
  */
 public record ProxySettings(String nodeName, Mode mode, Layout layout, int agentPort,
     Optional<InetSocketAddress> dns, Tools tools) {
-  /** The ways there are. */
+  /** The proxy backends. */
   public enum Mode {
-    /** Maps, in which a packet finds its service at once, however many there are. */
+    /** Uses nftables maps, whose lookup time does not depend on the number of services. */
     NFTABLES,
-    /** Chains under kube-proxy's names. */
+    /** Uses iptables chains with kube-proxy's names. */
     IPTABLES
   }
 }

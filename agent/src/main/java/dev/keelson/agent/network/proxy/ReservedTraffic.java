@@ -30,7 +30,7 @@ import java.util.stream.Stream;
  * Protects the traffic of the cluster from host ports, which match every local address, and sends DNS queries to the
  * node's DNS server. The kernel translates a connection only once, so a connection that is first "translated" to its
  * own destination is out of the reach of later rules. That also holds for the host ports of pods that already run. The
- * table is the same in both proxy modes. One thread, unless a method says otherwise.
+ * table is the same in both proxy modes. The proxy's worker owns all fields; {@link #isReserved} is for any thread.
  */
 final class ReservedTraffic {
   private static final String TABLE = "keelson-reserved";
@@ -42,7 +42,7 @@ final class ReservedTraffic {
   private final Tables tables;
   /** The few services that have a load balancer address or the DNS address. */
   private final Map<ObjectKey, List<PortPlan>> services = new HashMap<>();
-  /** Only grows, so that a server which restarts keeps its ports. */
+  /** The reserved TCP ports. The set only grows, so that a server which restarts keeps its ports. */
   private final Set<Integer> tcpPorts = ConcurrentHashMap.newKeySet();
   private Optional<RuleInputs> written = Optional.empty();
 
@@ -55,7 +55,7 @@ final class ReservedTraffic {
     tcpPorts.add(settings.agentPort());
   }
 
-  /** Whether a host port cannot have this port. Any thread. */
+  /** Whether the port is unavailable as a host port. Thread-safe. */
   boolean isReserved(String protocol, int port) {
     return protocol.equals("TCP") ? tcpPorts.contains(port)
         : protocol.equals("UDP") && SystemPorts.TUNNELS.contains(port);
@@ -104,7 +104,7 @@ final class ReservedTraffic {
     return tables.isIntact();
   }
 
-  /** The arguments of {@code conntrack} for DNS flows that began without the redirection, and would never get it. */
+  /** Returns the {@code conntrack} arguments for DNS flows that began before the redirection, and so bypass it. */
   List<List<String>> unredirectedFlows() {
     return settings.dns().stream().map(InetSocketAddress::getAddress).map(address -> List.of(
         "-D", "-f", Family.of(address) == Family.IPV4 ? "ipv4" : "ipv6", "-p", "udp",
@@ -116,7 +116,7 @@ final class ReservedTraffic {
     return settings.dns().filter(server -> Family.of(server.getAddress()) == family);
   }
 
-  /** The addresses of a port that may be local addresses of this node. */
+  /** Returns the addresses of a service port that may be local addresses of this node. */
   private List<String> addresses(PortPlan plan) {
     var dns = dns(plan.family()).map(server -> server.getAddress().getHostAddress());
     return Stream.concat(plan.addresses().balancer().stream(),

@@ -5,8 +5,8 @@ import java.time.Instant;
 
 /**
  * Limits how often the rules of Services are written. Each round starts programs on every node, so a large rollout must
- * not cause one for each pod. A few changes in a row, as when one pod replaces another, are written at once. One
- * thread.
+ * not cause one for each pod. A few changes in a row, as when one pod replaces another, are written at once. Only the
+ * proxy's worker uses it.
  */
 final class RoundLimit {
   /** The default of kube-proxy's minSyncPeriod. */

@@ -22,8 +22,8 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * The plans of all services. After a change, only those of the affected services are computed again. Owned by the
- * proxy's thread; informers only add the names of changed services.
+ * Keeps the plans of all services, and after a change recomputes only the affected ones. The proxy's worker owns all
+ * fields; informers only call {@link #note}.
  */
 final class ServicePlans {
   private final ServiceBook services;
@@ -51,7 +51,7 @@ final class ServicePlans {
     this.reporter = reporter;
   }
 
-  /** Any thread. */
+  /** Marks a service as changed. Thread-safe. */
   void note(ObjectKey service) {
     due.add(service);
   }
@@ -61,7 +61,7 @@ final class ServicePlans {
     due.addAll(plans.keySet());
   }
 
-  /** All that has changed since {@link #written()}; valid until the next call of either. */
+  /** Returns all changes since {@link #written()}. The result is valid until the next call of either method. */
   PlanChange renew(NodeLocation nodeLocation) {
     if (!madeFor.equals(Optional.of(nodeLocation))) {
       madeFor = Optional.of(nodeLocation);
@@ -117,7 +117,7 @@ final class ServicePlans {
     }
   }
 
-  /** Leaves out a service whose rules the kernel refuses. Without rules it is closed to all clients. */
+  /** Leaves out a service whose rules the kernel refuses. Without rules no client can reach it. */
   void refuse(ObjectKey key, String cause) {
     refused.put(key, plans.getOrDefault(key, List.of()));
     replace(key, List.of());
@@ -151,12 +151,12 @@ final class ServicePlans {
     }
   }
 
-  /** The kernel has no rules of services. */
+  /** Records that the kernel has no rules for services. */
   void removed() {
     written = false;
   }
 
-  /** The kernel has what was last returned. */
+  /** Records that the last result of {@link #renew} has been written. */
   void written() {
     written = true;
     former.clear();

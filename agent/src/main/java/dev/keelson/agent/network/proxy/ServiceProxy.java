@@ -42,13 +42,14 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Routes packets for services to their endpoints. The rules stay when the agent stops, so connections continue, and the
- * next start takes them over.
+ * next start takes them over. The worker "rules of services" writes them, and owns the fields that are neither atomic
+ * nor volatile; the public methods are for any thread.
  */
 public final class ServiceProxy implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(ServiceProxy.class);
   private static final ObjectMapper JSON = new ObjectMapper();
 
-  /** How long rules may remain damaged by others. Writing ten thousand services takes half a second. */
+  /** The time between full rewrites. Writing ten thousand services takes half a second. */
   private static final Duration HEALING = Duration.ofMinutes(5);
 
   private final ProxySettings settings;
@@ -101,7 +102,7 @@ public final class ServiceProxy implements AutoCloseable {
   /**
    * Starts. The first rules are written when all services and the node are known.
    *
-   * @param services closed by the caller, as are the nodes
+   * @param services the services; the caller closes them and {@code nodes}
    */
   public static ServiceProxy start(ProxySettings settings, ServiceBook services, TypedInformer<Node> nodes,
       InstantSource clock, RuleReporter reporter) {
@@ -125,7 +126,7 @@ public final class ServiceProxy implements AutoCloseable {
     rounds.news();
   }
 
-  /** Sets the pod networks that this node cannot reach. Any thread. */
+  /** Sets the pod networks that this node cannot reach. */
   public void avoid(Set<Network> podNetworks) {
     if (!podNetworks.equals(unreachable)) {
       unreachable = Set.copyOf(podNetworks);
@@ -242,7 +243,7 @@ public final class ServiceProxy implements AutoCloseable {
     }
     reserved.apply(change, nodeAddresses, on, servesDns.get());
     if (on && !ready.isDone()) {
-      // An earlier agent may have used the other mode, whose endpoints would stay what they were.
+      // An earlier agent may have used the other mode, whose rules would keep stale endpoints.
       backend(settings.mode() != ProxySettings.Mode.IPTABLES).remove();
     }
     for (var flow : !on ? List.<List<String>>of() : ready.isDone()
@@ -277,29 +278,29 @@ public final class ServiceProxy implements AutoCloseable {
     return stale;
   }
 
-  /** The node's addresses, where its node ports are. */
+  /** Returns the node's addresses, at which node ports are served. */
   private Set<String> own() throws IOException, InterruptedException {
     return JSON.readTree(tools.run("ip", "-j", "addr", "show")).valueStream()
         .flatMap(link -> link.path("addr_info").valueStream()).map(each -> each.path("local").asText())
         .collect(Collectors.toSet());
   }
 
-  /** Completes when services that there were at the start can be reached. */
+  /** Completes when the services that existed at the start are reachable. */
   public CompletableFuture<Void> ready() {
     return ready;
   }
 
-  /** None while the cluster uses another proxy. Any thread. */
+  /** Returns the metrics; none while the cluster uses another proxy. */
   public List<dev.keelson.serving.metrics.Family> metrics() {
     return enabled.get() ? metrics.families() : List.of();
   }
 
-  /** Whether the rules have been written, and changes can be written too. Any thread. */
+  /** Whether the rules have been written, and changes can be written too. */
   public boolean isHealthy() {
     return ready.isDone() && rounds.isWorking();
   }
 
-  /** Records an event if a host port of this pod gets no traffic because the node needs the port. Any thread. */
+  /** Records an event if a host port of this pod gets no traffic because the node needs the port. */
   public void checkHostPorts(Pod pod) {
     var spec = pod.spec();
     var ports = Containers.withResources(spec).stream()

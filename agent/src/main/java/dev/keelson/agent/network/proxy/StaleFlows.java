@@ -14,9 +14,9 @@ import java.util.Objects;
 import java.util.Set;
 
 /**
- * Finds UDP flows that the kernel's connection tracking must forget after a change. It sends all packets of a flow to
- * the same endpoint as long as the flow does not pause for half a minute, so a busy client would keep sending to a
- * deleted endpoint.
+ * Finds UDP flows that the kernel's connection tracking must forget after a change. The kernel sends all packets of a
+ * flow to the same endpoint as long as the flow does not pause for half a minute, so a busy client would keep sending
+ * to a deleted endpoint.
  */
 final class StaleFlows {
   private record Key(Object name, Family family) {
@@ -27,7 +27,7 @@ final class StaleFlows {
 
   private StaleFlows() {}
 
-  /** The arguments of {@code conntrack} for each kind of flow. */
+  /** Returns the {@code conntrack} arguments that delete the flows which the change makes stale. */
   static List<List<String>> between(Collection<PortPlan> before, Collection<PortPlan> after) {
     Map<Key, PortPlan> now = new HashMap<>();
     after.stream().filter(StaleFlows::isDatagrams).forEach(plan -> now.put(Key.of(plan), plan));
@@ -39,8 +39,7 @@ final class StaleFlows {
       endpoints(plan).stream().filter(endpoint -> !left.contains(endpoint))
           .forEach(endpoint -> stale.addAll(to(plan, endpoint)));
     });
-    // A flow that started before there was an endpoint, or at a port that did not exist yet, has no destination and
-    // keeps that.
+    // A flow that started before its port existed or had an endpoint is not translated, and would stay so.
     now.forEach((key, plan) -> {
       if (!Objects.equals(plan, then.get(key))) {
         var known = then.containsKey(key) ? led(then.get(key)) : Set.<List<String>>of();
@@ -50,12 +49,12 @@ final class StaleFlows {
     return stale;
   }
 
-  /** All flows that come to some endpoint. */
+  /** Selects all flows of a port; none if the port has no endpoints. */
   private static Set<List<String>> led(PortPlan plan) {
     return endpoints(plan).isEmpty() ? Set.of() : new LinkedHashSet<>(flows(plan, List.of()));
   }
 
-  /** The flows of a port that lead to this endpoint. */
+  /** Selects the flows of a port that go to this endpoint. */
   static List<List<String>> to(PortPlan plan, ProxyEndpoint endpoint) {
     return flows(plan, List.of("--dst-nat", endpoint.address()));
   }
@@ -69,7 +68,7 @@ final class StaleFlows {
     return new HashSet<>(plan.answering());
   }
 
-  /** For each address of the port. */
+  /** Returns the {@code conntrack} arguments for each address of the port. */
   private static List<List<String>> flows(PortPlan plan, List<String> further) {
     var flows = new ArrayList<List<String>>();
     var portAddresses = plan.addresses();

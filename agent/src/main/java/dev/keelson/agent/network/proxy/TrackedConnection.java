@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * A TCP connection or a flow of datagrams to a service, as connection tracking has it.
+ * The conntrack entry of a TCP connection or UDP flow to a service.
  *
  * @param service the address that the client has connected to
  * @param endpoint where its packets are sent
@@ -23,7 +23,7 @@ record TrackedConnection(
   private static final int IPV4_HEADER_BYTES = 20;
   private static final int IPV6_HEADER_BYTES = 40;
   private static final int SEGMENT_BYTES = 20;
-  /** A header of five words, with SYN and ACK. */
+  /** A TCP header length of five words, and the flags SYN and ACK. */
   private static final short LENGTH_AND_FLAGS = 0x5012;
   private static final int CHECKSUM_OFFSET = 16;
 
@@ -39,8 +39,8 @@ record TrackedConnection(
   }
 
   /**
-   * A SYN-ACK from the service. A client never accepts one in an established connection, and responds with an ACK
-   * (RFC 5961 §4). Connection tracking creates no entry for it.
+   * Builds a SYN-ACK from the service. A client never accepts one in an established connection, and responds with an
+   * ACK (RFC 5961 §4). Connection tracking creates no entry for it.
    */
   byte[] challenge() {
     var from = service.getAddress().getAddress();

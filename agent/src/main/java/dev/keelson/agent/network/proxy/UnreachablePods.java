@@ -16,9 +16,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The pod networks that this node cannot reach, and the connections that end because of them. An endpoint that a
- * service no longer uses keeps its connections, as in Kubernetes, unless its node may be unable to close them.
- * Owned by the proxy's thread.
+ * Tracks the pod networks that this node cannot reach, and resets the connections to their endpoints. An endpoint that
+ * a service no longer uses keeps its connections, as in Kubernetes, unless its node may be unable to close them. Only
+ * the proxy's worker uses it.
  */
 final class UnreachablePods {
   /** A machine that was reset is reachable again before the endpoints of its former pods are withdrawn. */
@@ -26,7 +26,7 @@ final class UnreachablePods {
 
   private final Conntrack conntrack;
   private final InstantSource clock;
-  /** Includes the networks that are unreachable now. */
+  /** When each network was last unreachable, including those that still are. */
   private final Map<Network, Instant> lastUnreachable = new HashMap<>();
   private Set<Network> now = Set.of();
   private boolean grown;
@@ -36,7 +36,7 @@ final class UnreachablePods {
     this.clock = clock;
   }
 
-  /** Returns whether they have changed. */
+  /** Sets the unreachable networks, and returns whether they have changed. */
   boolean update(Set<Network> unreachable) {
     var time = clock.instant();
     Stream.concat(now.stream(), unreachable.stream()).forEach(network -> lastUnreachable.put(network, time));

@@ -1,10 +1,11 @@
 /**
  * The service proxy of a node: routes packets for services to pods.
  *
- * <p>Enter at {@link dev.keelson.agent.network.proxy.ServiceProxy}. {@link dev.keelson.agent.network.proxy.plan} reads
- * services and endpoint slices; {@link dev.keelson.agent.network.proxy.nftables} or {@link
- * dev.keelson.agent.network.proxy.iptables} computes the rules. All of these are functions. This package has the one
- * thread that remembers what was applied last, and changes the kernel's rules to the desired ones.
+ * <p>Start reading at {@link dev.keelson.agent.network.proxy.ServiceProxy}.
+ * {@link dev.keelson.agent.network.proxy.plan} reads services and endpoint slices;
+ * {@link dev.keelson.agent.network.proxy.nftables} or {@link dev.keelson.agent.network.proxy.iptables} computes the
+ * rules. All of these are functions. The worker "rules of services" calls them, remembers what was applied last, and
+ * changes the kernel's rules to the desired ones.
  *
  * <p>Must not know: the content of a rule.
  */

@@ -13,7 +13,7 @@ public enum Check {
     this.part = part;
   }
 
-  /** The subject of "... is not working". */
+  /** Returns the subject of "... is not working". */
   String part() {
     return part;
   }

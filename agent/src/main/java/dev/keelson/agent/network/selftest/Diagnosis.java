@@ -16,16 +16,16 @@ import java.util.stream.Stream;
  * Explains a failure, with the probable cause and the commands that fix it.
  *
  * @param chains the base chains of other programs
- * @param clusterNetworks of all pods; empty if they are unknown
+ * @param clusterNetworks the cluster's pod CIDRs; empty if they are unknown
  */
 record Diagnosis(List<Chain> chains, List<Network> clusterNetworks) {
   private static final ObjectMapper JSON = new ObjectMapper();
-  /** The commands for more would not fit into a condition. */
+  /** The commands for more chains would not fit into a condition's message. */
   private static final int CHAINS_MAX = 2;
 
   /** A base chain of nftables. */
   record Chain(String family, String table, String name, String hook, boolean dropsByDefault) {
-    /** The agent has its own rules in these, so their policy is seldom to blame. */
+    /** The agent has its own rules in iptables' chains, so their policy is seldom to blame. */
     boolean isOfIptables() {
       return name.equals(hook.toUpperCase(Locale.ROOT)) && table.equals("filter") && !family.equals("inet");
     }
@@ -35,7 +35,7 @@ record Diagnosis(List<Chain> chains, List<Network> clusterNetworks) {
     }
   }
 
-  /** Looks at the machine's firewall. */
+  /** Inspects the machine's firewall. */
   static Diagnosis of(Tools tools, List<Network> clusterNetworks) throws InterruptedException {
     try {
       return of(JSON.readTree(tools.run("nft", "-j", "list", "chains")), clusterNetworks);
@@ -44,7 +44,7 @@ record Diagnosis(List<Chain> chains, List<Network> clusterNetworks) {
     }
   }
 
-  /** @param listing of {@code nft -j list chains} */
+  /** @param listing the output of {@code nft -j list chains} */
   static Diagnosis of(JsonNode listing, List<Network> clusterNetworks) {
     return new Diagnosis(listing.path("nftables").valueStream().map(item -> item.path("chain"))
         .filter(chain -> chain.path("type").asText().equals("filter"))

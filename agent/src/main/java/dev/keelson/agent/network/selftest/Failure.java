@@ -3,9 +3,9 @@ package dev.keelson.agent.network.selftest;
 import dev.keelson.agent.network.address.Network;
 
 /**
- * What a check has observed.
+ * A failed check.
  *
- * @param subnet in which it has failed
+ * @param subnet the pod network in which the check has failed
  * @param detail such as "timed out"
  */
 record Failure(Symptom symptom, Network subnet, String detail) {

@@ -20,17 +20,13 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Sends the packets of all checks once. Each has a new socket, because firewalls let established flows pass. The kernel
- * completes TCP handshakes by itself, so they do not depend on how much CPU the agent gets.
+ * Sends the packets of all checks once. Each check has a new socket, because firewalls let established flows pass. The
+ * kernel completes TCP handshakes by itself, so they do not depend on how much CPU the agent gets.
  */
 record Round(TestPods pods, Set<Check> checks, Optional<Dns> dns, Duration timeout) {
   private static final int DNS_PORT = 53;
 
-  /**
-   * The checks that have failed.
-   *
-   * @throws IOException if the test itself does not work
-   */
+  /** Runs the checks, and returns those that have failed. Throws if the test itself does not work. */
   Map<Check, Failure> run() throws IOException {
     var failures = new EnumMap<Check, Failure>(Check.class);
     try (var _ = listen(TestRules.OPEN_PORT); var _ = listen(TestRules.DENIED_PORT)) {
@@ -63,7 +59,7 @@ record Round(TestPods pods, Set<Check> checks, Optional<Dns> dns, Duration timeo
   private void checkBridge(TestAddresses addresses, Map<Check, Failure> failures) throws IOException {
     var subnet = addresses.subnet();
     try (var denied = socket()) {
-      // It is sent first, so it has been answered or dropped when the next connection is established.
+      // This SYN is sent first, so it has been answered or dropped when the next connection is established.
       denied.configureBlocking(false);
       var _ = attempt(() -> denied.connect(new InetSocketAddress(addresses.server(), TestRules.DENIED_PORT)));
       var blocked = connect(addresses.server());
@@ -85,7 +81,7 @@ record Round(TestPods pods, Set<Check> checks, Optional<Dns> dns, Duration timeo
     }
   }
 
-  /** Returns why it has failed. */
+  /** Returns the error, if there is one. */
   private Optional<String> connect(InetAddress address) throws IOException {
     try (var channel = socket()) {
       return attempt(() ->
@@ -93,7 +89,7 @@ record Round(TestPods pods, Set<Check> checks, Optional<Dns> dns, Duration timeo
     }
   }
 
-  /** It is closed by a reset, which leaves no state in either namespace. */
+  /** Opens a socket that closes with a reset, which leaves no state in either namespace. */
   private SocketChannel socket() throws IOException {
     return pods.client().inside(SocketChannel::open).setOption(StandardSocketOptions.SO_LINGER, 0);
   }
@@ -118,7 +114,7 @@ record Round(TestPods pods, Set<Check> checks, Optional<Dns> dns, Duration timeo
     void run() throws IOException;
   }
 
-  /** Returns why it has failed. */
+  /** Returns the error, if there is one. */
   private static Optional<String> attempt(Exchange exchange) {
     try {
       exchange.run();

@@ -23,7 +23,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs the checks again and again, and makes the node NotReady while some keep failing. A test that cannot run is only
+ * Runs the checks periodically, and makes the node NotReady while some keep failing. A test that cannot run is only
  * logged: that says nothing about pods, and NotReady evicts them. The worker "self-test" owns all fields.
  */
 public final class SelfTest implements AutoCloseable {
@@ -31,10 +31,10 @@ public final class SelfTest implements AutoCloseable {
   /** Short, because the first packets can be lost while the bridge comes up, and a new node waits for the test. */
   private static final long TIMEOUT_MIN_MILLIS = 125;
   private static final int DOUBLINGS_MAX = 5;
-  /** Somebody may have changed the test's own devices, so they are replaced before a report, and then now and then. */
+  /** The test's own devices may be damaged, so they are replaced before a report, and periodically after it. */
   private static final int FAILURES_PER_REATTACHMENT = 16;
   private static final int FIRST_REATTACHMENT = 5;
-  /** How often the scope is asked for while the node's network is not set up. */
+  /** How often the scope is read while the node's network is not set up. */
   private static final Duration WAITING_PERIOD = Duration.ofSeconds(1);
 
   private final SelfTestSettings settings;
@@ -53,7 +53,7 @@ public final class SelfTest implements AutoCloseable {
   private String obstacle = "";
 
   /**
-   * How the test begins.
+   * The events that the test waits for, and its callback.
    *
    * @param configured completes when pods can be attached
    * @param serving completes when the DNS server answers
@@ -132,7 +132,7 @@ public final class SelfTest implements AutoCloseable {
     var timeout = Duration.ofMillis(TIMEOUT_MIN_MILLIS << Math.min(failedRounds, DOUBLINGS_MAX));
     var begin = clock.instant();
     var failures = new Round(pods, scope.checks(), settings.dns(), timeout).run();
-    if (Thread.interrupted()) { // It has closed the sockets, which is no failure.
+    if (Thread.interrupted()) { // The interrupt has closed the sockets, which is not a failure.
       throw new InterruptedException();
     }
     obstacle = "";
@@ -152,7 +152,7 @@ public final class SelfTest implements AutoCloseable {
       report(failures.entrySet().stream()
           .collect(Collectors.toMap(Map.Entry::getKey, failure -> diagnosis.explain(failure.getValue()))));
     }
-    // A refusal comes at once, and must last as long as silence before it counts.
+    // A rejection is immediate; wait out the timeout, so that it is reported no sooner than silence.
     long spent = Duration.between(begin, clock.instant()).toMillis();
     return timeout.minusMillis(Math.clamp(spent, 0, timeout.toMillis()));
   }
@@ -205,7 +205,7 @@ public final class SelfTest implements AutoCloseable {
     attached = Optional.empty();
   }
 
-  /** The namespaces are removed soon afterwards. */
+  /** Stops the worker, which then removes the test's namespaces. */
   @Override
   public void close() {
     worker.cancel();

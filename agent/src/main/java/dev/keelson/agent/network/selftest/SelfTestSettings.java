@@ -17,33 +17,33 @@ import java.util.function.Supplier;
  *
  * @param configuration the CNI configuration by which pods are attached
  * @param addressStores where the CNI plugin host-local has a directory for each network
- * @param failureMarker exists while a failure is reported, for the next agent
- * @param scope asked before each round
- * @param tools run where the node's network is
+ * @param failureMarker a file that exists while a failure is reported, for the next agent
+ * @param scope called before each round
+ * @param tools runs programs in the node's network namespace
  */
 public record SelfTestSettings(Path configuration, Path addressStores, Path failureMarker, Optional<Dns> dns,
     Supplier<Scope> scope, Timing timing, Tools tools) {
   /**
    * The node's DNS server.
    *
-   * @param address at which it listens; pods query port 53 there
-   * @param nodeSockets opens sockets where the node's network is
+   * @param address where the server listens; pods query port 53 of that IP address
+   * @param nodeSockets opens sockets in the node's network namespace
    */
   public record Dns(InetSocketAddress address, String domain, NetworkNamespace.Work<DatagramChannel> nodeSockets) {}
 
   /**
-   * What applies to this cluster.
+   * The checks that apply to this cluster.
    *
    * @param checks none if another program provides the pod network
-   * @param clusterNetworks of all pods, for firewall commands; empty if they are unknown
+   * @param clusterNetworks the cluster's pod CIDRs, for firewall commands; empty if they are unknown
    */
   public record Scope(Set<Check> checks, List<Network> clusterNetworks) {}
 
   /**
    * When rounds run. After each failed round the timeout doubles, from 125 ms to 4 s.
    *
-   * @param period between rounds that pass
-   * @param failuresMax so many failed rounds in a row are reported
+   * @param period the time between rounds that pass
+   * @param failuresMax the number of consecutive failed rounds after which a failure is reported
    */
   public record Timing(Duration period, int failuresMax) {
     /** Eight rounds take 16 s or more, in which the agent restores flushed rules and restarts its DNS server. */

@@ -74,7 +74,7 @@ record TestAddresses(Network subnet, InetAddress client, InetAddress server) {
     return isReserved(store, client) && isReserved(store, server);
   }
 
-  /** The address that is {@code distance}, at most 255, below the last one of the network. */
+  /** Returns the address that is {@code distance}, at most 255, below the last one of the network. */
   private static InetAddress fromEnd(Network subnet, int distance) throws UnknownHostException {
     var bytes = subnet.address().getAddress();
     for (int bit = subnet.bits(); bit < bytes.length * Byte.SIZE; bit++) {
@@ -84,7 +84,7 @@ record TestAddresses(Network subnet, InetAddress client, InetAddress server) {
     return InetAddress.getByAddress(bytes);
   }
 
-  /** The address of the bridge, which the CNI plugins choose in the same way. */
+  /** Returns the address of the bridge, which the CNI plugins choose in the same way. */
   InetAddress gateway() {
     return subnet.gateway();
   }

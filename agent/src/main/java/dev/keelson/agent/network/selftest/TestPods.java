@@ -16,12 +16,15 @@ import java.util.random.RandomGenerator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Two network namespaces, a client and a server, that are attached to the bridge as the CNI plugins attach pods. */
+/**
+ * Two network namespaces, a client and a server, that are attached to the bridge as the CNI plugins attach pods. Only
+ * the worker "self-test" uses them.
+ */
 final class TestPods implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(TestPods.class);
   private static final String CLIENT_PORT = "keelson-test1";
   private static final String SERVER_PORT = "keelson-test2";
-  /** Always the same, so that the node's neighbour entries stay valid. */
+  /** The MAC addresses are fixed, so that the node's neighbour entries stay valid. */
   private static final String CLIENT_HARDWARE = "02:6b:73:74:00:01";
   private static final String SERVER_HARDWARE = "02:6b:73:74:00:02";
 
@@ -36,7 +39,7 @@ final class TestPods implements AutoCloseable {
     this.server = server;
   }
 
-  /** Not attached yet. */
+  /** Creates the namespaces without attaching them. */
   static TestPods create(Tools tools) throws IOException {
     var client = NetworkNamespace.create();
     try {
@@ -55,7 +58,7 @@ final class TestPods implements AutoCloseable {
     return server;
   }
 
-  /** One entry for each IP family. */
+  /** Returns one entry for each IP family. */
   List<TestAddresses> addresses() {
     return addresses;
   }
@@ -120,7 +123,7 @@ final class TestPods implements AutoCloseable {
     tools.feed(script.toString(), "nsenter", "--net=" + namespace.path(), "ip", "-batch", "-");
   }
 
-  /** Also repairs them: reloading a firewall deletes all tables. */
+  /** Writes or restores the {@link TestRules}; reloading a firewall deletes all tables. */
   void writeRules() throws IOException, InterruptedException {
     var script = new StringBuilder();
     for (var each : addresses) {
@@ -129,7 +132,7 @@ final class TestPods implements AutoCloseable {
     tools.feed(script.toString(), "nft", "-f", "-");
   }
 
-  /** For commands that fail if there is nothing to do. */
+  /** Runs commands that fail if there is nothing to do, and ignores their errors. */
   private void attempt(String script) throws InterruptedException {
     try {
       tools.feed(script, "ip", "-force", "-batch", "-");
@@ -139,7 +142,7 @@ final class TestPods implements AutoCloseable {
     }
   }
 
-  /** The kernel then removes the ports from the bridge. The addresses stay reserved for the next agent. */
+  /** Closes the namespaces, which removes their bridge ports. The addresses stay reserved for the next agent. */
   @Override
   public void close() {
     client.close();

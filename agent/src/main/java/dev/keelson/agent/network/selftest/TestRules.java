@@ -8,14 +8,14 @@ import dev.keelson.orchestrator.value.IpSyntax;
 import java.net.UnknownHostException;
 
 /**
- * A Service and a network policy for the test pods alone, on the hooks that the real ones use. The cluster's own would
- * make the result depend on their endpoints, on the users' policies and on the control plane.
+ * Builds the rules of a Service and a network policy for the test pods alone, on the hooks that the real ones use. The
+ * cluster's own would make the result depend on their endpoints, on the users' policies and on the control plane.
  */
 final class TestRules {
   private static final String TABLE = "keelson-self-test";
-  /** Of the server, and of its Service at the gateway's address. */
+  /** The port of the server, and of its Service at the gateway's address. */
   static final int OPEN_PORT = 10_261;
-  /** The server listens there too, but the policy drops what is sent to it. */
+  /** A second port of the server, which the policy blocks. */
   static final int DENIED_PORT = 10_262;
 
   private TestRules() {}
@@ -30,7 +30,7 @@ final class TestRules {
     }
   }
 
-  /** For {@code nft -f -}: replaces the table in one step. */
+  /** Returns input for {@code nft -f -} that replaces the table atomically. */
   static String of(TestAddresses addresses) throws UnknownHostException {
     return """
         add table %1$s %2$s

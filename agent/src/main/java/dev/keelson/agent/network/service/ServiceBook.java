@@ -31,7 +31,7 @@ public final class ServiceBook implements AutoCloseable {
     slices = TypedInformer.start(client, EndpointSlice.TYPE, Selection.ALL, random);
   }
 
-  /** Of a client that may list and watch both. */
+  /** Starts the informers. The client must be allowed to list and watch both kinds. */
   public static ServiceBook start(ApiClient client, RandomGenerator random) {
     var book = new ServiceBook(client, random);
     book.slices.listen(book::note);
@@ -39,15 +39,12 @@ public final class ServiceBook implements AutoCloseable {
     return book;
   }
 
-  /** Completes when everything there was at the start is known. */
+  /** Completes when both informers have synced. */
   public CompletableFuture<Void> synced() {
     return CompletableFuture.allOf(services.synced(), slices.synced());
   }
 
-  /**
-   * Calls the listener for each known service, and for each one that changes or whose slices change, until the returned
-   * task is run.
-   */
+  /** Calls the listener for each known service, and on each change of it or its slices. Run the result to stop. */
   public Runnable listen(Consumer<ObjectKey> listener) {
     listeners.add(listener);
     services.lister().all().forEach(service -> listener.accept(ObjectKey.of(service)));
@@ -64,7 +61,7 @@ public final class ServiceBook implements AutoCloseable {
     return services.lister().get(key);
   }
 
-  /** In the order of their names, so that equal slices are equal lists. */
+  /** Returns a service's slices sorted by name, so that equal slices give equal lists. */
   public List<EndpointSlice> slices(ObjectKey service) {
     return slicesOf.getOrDefault(service, Map.of()).entrySet().stream()
         .sorted(Map.Entry.comparingByKey()).map(Map.Entry::getValue).toList();
@@ -72,7 +69,7 @@ public final class ServiceBook implements AutoCloseable {
 
   private void note(Optional<EndpointSlice> before, Optional<EndpointSlice> after) {
     var owner = after.map(ServiceBook::serviceOf);
-    // One that stays is replaced in one step, or the service would have no endpoints for a moment.
+    // A slice that keeps its service is replaced atomically, or the service would briefly have no endpoints.
     before.filter(slice -> !owner.equals(Optional.of(serviceOf(slice)))).ifPresent(slice ->
         slicesOf.computeIfPresent(serviceOf(slice), (_, known) -> {
           known.remove(ObjectKey.of(slice));

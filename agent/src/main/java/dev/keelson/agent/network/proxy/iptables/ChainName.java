@@ -11,10 +11,10 @@ final class ChainName {
   private ChainName() {}
 
   /**
-   * Of a chain for a port of a service.
+   * Returns the name of a chain for a service port.
    *
    * @param kind {@code SVC}, {@code FW} or {@code XLB}
-   * @param port as comments call it
+   * @param port the port's name as it appears in rule comments
    */
   static String of(String kind, String port, String protocol) {
     return "KUBE-" + kind + "-" + digest(port + protocol);

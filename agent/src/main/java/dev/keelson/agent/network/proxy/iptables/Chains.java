@@ -6,13 +6,13 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** The rules of all chains, without the chains' names, in the two tables that services need. */
+/** The rules of each chain, by the chain's name, in the two iptables tables that services need. */
 public record Chains(SortedMap<String, List<String>> nat, SortedMap<String, List<String>> filter) {
   static final String SERVICES = "KUBE-SERVICES";
   static final String OUTSIDE = "KUBE-EXTERNAL-SERVICES";
   static final String NODE_PORTS = "KUBE-NODEPORTS";
 
-  /** Those in which every service may have rules. */
+  /** The chains in which every service may have rules. */
   static final Set<String> COMMON = Set.of(SERVICES, OUTSIDE, NODE_PORTS);
 
   public Chains {
@@ -30,7 +30,7 @@ public record Chains(SortedMap<String, List<String>> nat, SortedMap<String, List
     return common;
   }
 
-  /** As {@code iptables-save} lists them. */
+  /** Returns the chains in the format of {@code iptables-save}. */
   @Override
   public String toString() {
     return RestoreScript.table("filter", filter) + RestoreScript.table("nat", nat);

@@ -4,9 +4,9 @@ import dev.keelson.agent.network.proxy.plan.PortName;
 
 /** The versions of kube-proxy's chain layout. */
 public enum Layout {
-  /** That of Kubernetes 1.20. */
+  /** The layout of Kubernetes 1.20. */
   USUAL(1e10),
-  /** That of Kubernetes until 1.16, which tutorials print: a port without a name has its colon all the same. */
+  /** The layout up to Kubernetes 1.16, which tutorials show. The name of an unnamed port ends with a colon. */
   CLASSIC(1e5);
 
   private final double steps;
@@ -15,7 +15,7 @@ public enum Layout {
     this.steps = steps;
   }
 
-  /** How finely shares of endpoints are written. */
+  /** Returns the resolution of endpoint probabilities: 1e5 means five decimal places. */
   double steps() {
     return steps;
   }

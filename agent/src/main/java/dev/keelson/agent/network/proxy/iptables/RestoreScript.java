@@ -6,26 +6,26 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 
 /**
- * The input of {@code iptables-restore --noflush}, which applies each table completely or not at all. Only the named
- * chains are changed, so changing one service costs only as much as its own chains.
+ * Builds the input of {@code iptables-restore --noflush}, which applies each table completely or not at all. Only the
+ * named chains are changed, so changing one service costs only as much as its own chains.
  */
 public final class RestoreScript {
   private RestoreScript() {}
 
-  /** Writes all of it over whatever is there. */
+  /** Overwrites all the chains. */
   public static String all(Chains chains) {
     return chains.toString();
   }
 
-  /** Leads from one to the next; empty when they are alike. */
+  /** Changes {@code before} into {@code after}; empty if they are equal. */
   public static String between(Chains before, Chains after) {
     return between(before, after, () -> after);
   }
 
   /**
-   * The same for the chains of those services that change.
+   * Changes only the chains of the changed services.
    *
-   * @param all chains of all services: a common one is written as a whole
+   * @param all supplies the chains of all services, because a common chain must be written as a whole
    */
   public static String between(Chains before, Chains after, Supplier<Chains> all) {
     var whole = before.common().equals(after.common()) ? after : all.get();
@@ -43,7 +43,7 @@ public final class RestoreScript {
       return "";
     }
     changed.replaceAll((name, rules) -> Chains.COMMON.contains(name) ? whole.getOrDefault(name, rules) : rules);
-    changed.putAll(gone); // Emptied first: one may lead to another.
+    changed.putAll(gone); // Flush them first: one may jump to another.
     var text = table(table, changed);
     var removals = new StringBuilder();
     gone.keySet().forEach(name -> removals.append("-X ").append(name).append('\n'));

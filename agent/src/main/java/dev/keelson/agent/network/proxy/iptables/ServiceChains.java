@@ -15,7 +15,7 @@ import java.util.Locale;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Writes the chains of all services of a node: in the layout of Kubernetes 1.20, or an older one. */
+/** Builds the chains of a node's services, in a {@link Layout} of kube-proxy. Each instance lives for one call. */
 public final class ServiceChains {
   private final SortedMap<String, List<String>> nat = new TreeMap<>();
   private final SortedMap<String, List<String>> filter = new TreeMap<>();
@@ -29,7 +29,7 @@ public final class ServiceChains {
     this.layout = layout;
   }
 
-  /** The same for the same input; rules of services stand in the order of the plans. */
+  /** Returns equal chains for equal input; the rules of services follow the order of the plans. */
   public static Chains of(Collection<PortPlan> plans, NodeLocation nodeLocation, Family family, Layout layout) {
     // Tutorials show clusters where the proxy did not know the pods' addresses, so their chains differ.
     var pods = layout == Layout.CLASSIC ? List.<String>of() : nodeLocation.podNetworks(family);
@@ -121,7 +121,7 @@ public final class ServiceChains {
     }
   }
 
-  /** For packets of the cluster that may not leave the node. */
+  /** Adds the chain for {@code internalTrafficPolicy: Local}, and returns its name. */
   private String local(PortPlan plan) {
     var chain = ChainName.of("SVL", name(plan), plan.name().protocol());
     if (plan.here().isEmpty()) {
@@ -156,7 +156,7 @@ public final class ServiceChains {
     } else {
       plan.policy().sourceRanges().get()
           .forEach(range -> nat(chain, "-s " + range + " " + commentText + "-j " + next));
-      // A node that has the address itself comes from there.
+      // A node that holds the load balancer's address uses it as the source.
       plan.addresses().balancer().forEach(
           address -> nat(chain, "-s " + host(address) + " " + commentText + "-j " + next));
     }
@@ -186,7 +186,7 @@ public final class ServiceChains {
     }
   }
 
-  /** Each endpoint as often as any other: of those that are left, the next one takes its share. */
+  /** Balances equally: each rule matches with probability 1/n, where n is the number of remaining endpoints. */
   private void balance(String chain, PortPlan plan, List<ProxyEndpoint> endpoints, String commentText) {
     if (plan.policy().affinitySeconds() > 0) {
       for (var endpoint : endpoints) {
@@ -219,7 +219,7 @@ public final class ServiceChains {
     return layout.name(plan.name());
   }
 
-  /** As the kernel keeps it, in 31 bits, so that what is listed is what was written. */
+  /** Rounds to the kernel's 31 bits, so that a listing shows what was written. */
   private String probability(int left) {
     double written = Math.round(layout.steps() / left) / layout.steps();
     return String.format(Locale.ROOT, "%.11f", Math.round(written * (1L << 31)) / (double) (1L << 31));

@@ -2,31 +2,31 @@ package dev.keelson.agent.network.proxy.nftables;
 
 import dev.keelson.agent.network.firewall.Container;
 
-/** The elements of the sets and maps of services. */
+/** The element types of the proxy's nftables sets and maps. */
 final class Contents {
-  /** Which chain leads on the packets for an address and port. */
+  /** Maps a service address and port to its chain. */
   static final Container SERVICES = Container.map("ADDRESS . inet_proto . inet_service : verdict");
 
-  /** The same for ports of the node. */
+  /** Maps a node port to its chain. */
   static final Container NODE_PORTS = Container.map("inet_proto . inet_service : verdict");
 
-  /** One of the endpoints of each address and port. */
+  /** Maps a service address and port to one of its endpoints. */
   static final Container ENDPOINTS =
       Container.map("ADDRESS . inet_proto . inet_service : ADDRESS . inet_service");
 
-  /** The same for ports of the node. */
+  /** Maps a node port to one of its endpoints. */
   static final Container NODE_PORT_ENDPOINTS = Container.map("inet_proto . inet_service : ADDRESS . inet_service");
 
-  /** Addresses that only services have: whatever is not led on is refused. */
+  /** The cluster IPs. Packets to them that were not translated are rejected. */
   static final Container ADDRESSES = Container.set("ADDRESS");
 
   /** Ports without endpoints, at addresses that others may use too. */
   static final Container REFUSED = Container.set("ADDRESS . inet_proto . inet_service");
 
-  /** Endpoints of this node, each beside itself: it may be led to itself, and has to see another's address then. */
+  /** The local endpoints, as source and destination. A connection from a pod to itself needs masquerading. */
   static final Container HAIRPINS = Container.set("ADDRESS . ADDRESS");
 
-  /** The endpoint of each client, for session affinity. */
+  /** The clients of one endpoint, for session affinity. */
   static final Container CLIENTS = Container.memory("ADDRESS");
 
   private Contents() {}

@@ -5,9 +5,9 @@ import dev.keelson.agent.network.firewall.RuleSetBuilder;
 import dev.keelson.agent.network.proxy.plan.NodeLocation;
 import java.util.List;
 
-/** The chains that exist independently of the services. */
+/** Adds the chains that exist independently of the services. */
 public final class Frame {
-  /** The bit that kube-proxy sets on packets that get the node's address; other programs know it. */
+  /** kube-proxy's mark for packets that are to be masqueraded; other programs rely on it. */
   private static final String MARK = "0x4000";
 
   private Frame() {}
@@ -37,7 +37,7 @@ public final class Frame {
     guardLoopback(ruleSetBuilder);
   }
 
-  /** Node ports answer at loopback addresses too, for which the kernel lets such packets in from outside. */
+  /** Drops packets from outside to loopback addresses, which route_localnet admits for the sake of node ports. */
   public static void guardLoopback(RuleSetBuilder ruleSetBuilder) {
     var ip = ruleSetBuilder.family().ip();
     var loopback = ruleSetBuilder.family() == Family.IPV4 ? "127.0.0.0/8" : "::1";

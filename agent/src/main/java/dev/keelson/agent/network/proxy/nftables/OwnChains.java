@@ -11,8 +11,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * Chains for a single port that needs more than an equal distribution over its endpoints. Each method returns the
- * verdict that leads to its chain.
+ * Builds the chains for a single port that needs more than an equal distribution over its endpoints. Each method
+ * returns the verdict that jumps to its chain.
  */
 final class OwnChains {
   private final RuleSetBuilder ruleSetBuilder;
@@ -30,7 +30,7 @@ final class OwnChains {
         + plan.addresses().port();
   }
 
-  /** To any endpoint. */
+  /** Sends packets to any endpoint. */
   String everywhere() {
     return ruleSetBuilder.chain("everywhere" + name, () -> {
       var rules = new ArrayList<>(List.of("jump strangers"));
@@ -39,12 +39,12 @@ final class OwnChains {
     });
   }
 
-  /** To endpoints of this node. The source address is kept, as responses pass here anyway. */
+  /** Sends packets to local endpoints. The source address is kept, because responses pass this node anyway. */
   String here() {
     return ruleSetBuilder.chain("here" + name, () -> choice(plan.here()));
   }
 
-  /** From outside: to this node alone if the service says so, but pods and the node itself reach all endpoints. */
+  /** Applies {@code externalTrafficPolicy}. With Local, pods and the node itself still reach all endpoints. */
   String outer() {
     if (!plan.policy().outerLocal()) {
       return everywhere();
@@ -61,7 +61,7 @@ final class OwnChains {
     });
   }
 
-  /** Only for allowed source addresses. A node that has the load balancer's address itself uses it as the source. */
+  /** Drops sources outside the ranges. A node that holds the load balancer's address uses it as the source. */
   String guarded(List<Network> sourceRanges) {
     var sources = sourceRanges.stream().map(Network::toString).toList();
     return ruleSetBuilder.chain("guarded" + name, () -> List.of(
@@ -100,7 +100,7 @@ final class OwnChains {
         + plan.policy().affinitySeconds() + "s } dnat to " + endpoint;
   }
 
-  /** A colon may not stand in names. */
+  /** Returns the name of an endpoint's affinity set. Names must not contain colons. */
   private String clients(ProxyEndpoint endpoint) {
     return "clients" + name + "/" + endpoint.address().replace(':', '.') + "/" + endpoint.port();
   }

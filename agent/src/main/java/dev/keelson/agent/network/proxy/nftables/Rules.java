@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** Writes the rule set of all services of a node. */
+/** Builds the nftables rules of a node's services. Each instance lives for one call. */
 public final class Rules {
   private static final String TABLE = "keelson-services";
 
@@ -29,7 +29,7 @@ public final class Rules {
     this.nodePorts = Shares.ofNodePorts(ruleSetBuilder);
   }
 
-  /** The rules of all services, each of which has a part. */
+  /** Returns the rules of all services, with one part for each service. */
   public static PartedRules<ObjectKey> all(
       Map<ObjectKey, List<PortPlan>> services, NodeLocation nodeLocation, Family family) {
     var frame = new RuleSetBuilder(TABLE, family);
@@ -40,9 +40,9 @@ public final class Rules {
   }
 
   /**
-   * The part of one or more services: the same for the same input.
+   * Returns the part for one or more services. Equal input gives equal rules.
    *
-   * @param plans of any family, in a stable order: the first one gets an address that two services claim
+   * @param plans the plans of any family, in a stable order: the first one gets an address that two services claim
    */
   public static RuleSet of(Collection<PortPlan> plans, NodeLocation nodeLocation, Family family) {
     var rules = new Rules(new RuleSetBuilder(TABLE, family), nodeLocation);
@@ -50,7 +50,7 @@ public final class Rules {
     return rules.ruleSetBuilder.build();
   }
 
-  /** An empty one. */
+  /** Returns an empty table. */
   public static RuleSet none(Family family) {
     return new RuleSetBuilder(TABLE, family).build();
   }

@@ -40,10 +40,7 @@ final class Shares {
         "meta l4proto . th dport");
   }
 
-  /**
-   * Distributes the packets for {@code destination} over the endpoints, of which there is at least one. Repeated calls
-   * have no effect.
-   */
+  /** Distributes the packets for {@code destination} over one or more endpoints. Repeated calls have no effect. */
   void give(String destination, List<ProxyEndpoint> endpoints) {
     if (!ruleSetBuilder.put(map, destination, "goto " + prefix + "share-" + endpoints.size())) {
       return;

@@ -10,7 +10,7 @@ import java.util.Optional;
 
 /** An endpoint of an endpoint slice, with everything that decides whether it is used. */
 record Candidate(ProxyEndpoint endpoint, boolean ready, boolean ending, List<String> zones, List<String> nodes) {
-  /** Empty if the endpoint has no address of this family. */
+  /** Returns empty if the endpoint has no address of this family. */
   static Optional<Candidate> of(Endpoint endpoint, int port, Family family, NodeLocation nodeLocation) {
     var conditions = endpoint.conditions();
     boolean ready = conditions.ready().orElse(true);

@@ -12,7 +12,7 @@ import java.util.function.Predicate;
 final class Choice {
   private Choice() {}
 
-  /** Those outside the unreachable networks, unless none of them can answer: the probes may be wrong. */
+  /** Drops the candidates in unreachable networks, unless no serving one would be left: the probes may be wrong. */
   static List<Candidate> reachable(List<Candidate> all, Set<Network> unreachable) {
     if (unreachable.isEmpty()) {
       return all;
@@ -24,23 +24,23 @@ final class Choice {
     return answering(reachable).isEmpty() ? all : reachable;
   }
 
-  /** Of the whole cluster, or as near as the hints say. */
+  /** Returns the endpoints in the whole cluster, narrowed by topology hints. */
   static List<ProxyEndpoint> everywhere(Collection<Candidate> all, NodeLocation nodeLocation) {
     return usable(all, near(all.stream().filter(Candidate::ready).toList(), nodeLocation));
   }
 
-  /** Of this node alone; hints do not matter. */
+  /** Returns the endpoints on this node, regardless of hints. */
   static List<ProxyEndpoint> here(Collection<Candidate> all) {
     return usable(all.stream().filter(candidate -> candidate.endpoint().local()).toList(), _ -> true);
   }
 
-  /** Existing connections to one of these may continue. */
+  /** Returns all serving endpoints, to which existing connections may continue. */
   static List<ProxyEndpoint> answering(Collection<Candidate> all) {
     return all.stream().filter(candidate -> candidate.ready() || candidate.ending()).map(Candidate::endpoint)
         .distinct().sorted().toList();
   }
 
-  /** The ready endpoints, or if there are none, those that still respond while they terminate. */
+  /** Returns the ready endpoints, or if there are none, those that still respond while they terminate. */
   private static List<ProxyEndpoint> usable(Collection<Candidate> all, Predicate<Candidate> near) {
     var ready = all.stream().filter(Candidate::ready).filter(near);
     var chosen = ready.map(Candidate::endpoint).distinct().sorted().toList();
@@ -49,10 +49,7 @@ final class Choice {
         : chosen;
   }
 
-  /**
-   * Hints are used if every endpoint has them and one of them is for this node or zone. Otherwise some clients would
-   * get no endpoint.
-   */
+  /** Uses hints only if every endpoint has them and one is for this node or zone, or clients could get no endpoint. */
   private static Predicate<Candidate> near(List<Candidate> ready, NodeLocation nodeLocation) {
     if (hinted(ready, Candidate::nodes, nodeLocation.node())) {
       return candidate -> candidate.nodes().contains(nodeLocation.node());

@@ -27,12 +27,12 @@ import java.util.stream.Stream;
 
 /**
  * Decides which external and load balancer addresses a service may use. Users choose them freely, so they must not
- * capture the traffic of other services, of pods, or of the cluster's own programs. One thread.
+ * capture the traffic of other services, of pods, or of the cluster's own programs. Only the proxy's worker uses it.
  */
 public final class ClusterAddresses {
   /** The service of the API servers. */
   public static final ObjectKey SERVERS = new ObjectKey("default", "kubernetes");
-  /** Has the DNS address for the nodes without an agent, so it gets no warning for that. */
+  /** The Service that claims the DNS address for nodes without an agent. That claim causes no warning. */
   private static final ObjectKey NODE_DNS = new ObjectKey("kube-system", KubeletNodes.DNS_SERVICE);
 
   private final Optional<InetAddress> dns;
@@ -48,8 +48,8 @@ public final class ClusterAddresses {
   private final Map<ObjectKey, String> created = new HashMap<>();
   private NodeAddresses nodes = NodeAddresses.NONE;
   /**
-   * Where the API servers are. A service with such an address would cut off all agents from the API, so they would not
-   * even notice its deletion.
+   * The addresses of the API servers. A service with such an address would cut off all agents from the API, so they
+   * would not even notice its deletion.
    */
   private Set<InetSocketAddress> servers = Set.of();
 
@@ -66,17 +66,18 @@ public final class ClusterAddresses {
     this.dns = dns;
   }
 
-  /** Returns the services whose permitted addresses may have changed. */
+  /** Sets the nodes' addresses, and returns the services whose permitted addresses may have changed. */
   public Set<ObjectKey> put(NodeAddresses now) {
     nodes = now;
     return Set.copyOf(claimedAddresses.all());
   }
 
   /**
-   * Must also be called for services that this proxy does not handle, such as the cluster's DNS.
+   * Records a service's addresses. Must also be called for services that this proxy does not handle, such as the
+   * cluster's DNS.
    *
    * @param service absent after its deletion
-   * @param plans with all addresses that the service claims
+   * @param plans its plans, with all addresses that the service claims
    * @return services whose permitted addresses may have changed
    */
   public Set<ObjectKey> put(ObjectKey key, Service service, List<PortPlan> plans) {
@@ -129,15 +130,14 @@ public final class ClusterAddresses {
     return addresses.flatMap(address -> IpSyntax.parse(address).stream()).collect(Collectors.toSet());
   }
 
-  /** The ports of the API servers. */
   public Set<Integer> serverPorts() {
     return servers.stream().map(InetSocketAddress::getPort).collect(Collectors.toSet());
   }
 
   /**
-   * The plans of a service without the addresses that it may not use.
+   * Returns the plans of a service without the addresses that it may not use.
    *
-   * @param ignored is given a sentence for each of those
+   * @param ignored receives a message for each omitted address
    */
   public List<PortPlan> permitted(ObjectKey key, List<PortPlan> plans, Consumer<String> ignored) {
     return plans.stream().map(plan -> {

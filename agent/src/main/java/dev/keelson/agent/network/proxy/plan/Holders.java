@@ -7,12 +7,12 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Which services have an address or a port, found from either side. */
+/** A two-way index between services and their addresses or ports. Only the proxy's worker uses it. */
 final class Holders<T> {
   private final Map<ObjectKey, Set<T>> addresses = new HashMap<>();
   private final Map<T, Set<ObjectKey>> services = new HashMap<>();
 
-  /** Returns the addresses that the service has got or lost. */
+  /** Sets a service's addresses, and returns those that it has gained or lost. */
   Set<T> put(ObjectKey service, Set<T> now) {
     var before = now.isEmpty() ? addresses.remove(service) : addresses.put(service, now);
     var changed = new HashSet<T>();
@@ -35,12 +35,12 @@ final class Holders<T> {
     return services.isEmpty() ? null : services;
   }
 
-  /** Those that have the address. */
+  /** Returns the services that have the address. */
   Set<ObjectKey> of(T address) {
     return services.getOrDefault(address, Set.of());
   }
 
-  /** The services that have any. */
+  /** Returns the services that have any address. */
   Set<ObjectKey> all() {
     return addresses.keySet();
   }

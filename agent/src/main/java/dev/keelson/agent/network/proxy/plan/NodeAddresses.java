@@ -18,10 +18,9 @@ import java.util.Set;
  * @param hasKubelets whether some node runs a kubelet, and so needs the DNS servers of others
  */
 public record NodeAddresses(Map<InetAddress, Set<Integer>> agentPorts, PodRanges pods, boolean hasKubelets) {
-  /** Before any node is known. */
   public static final NodeAddresses NONE = of(List.of(), "");
 
-  /** As the node {@code self} sees them. */
+  /** Returns the addresses from the point of view of the node {@code self}. */
   public static NodeAddresses of(Collection<Node> nodes, String self) {
     var ports = new HashMap<InetAddress, Set<Integer>>();
     for (var node : nodes) {
@@ -31,7 +30,7 @@ public record NodeAddresses(Map<InetAddress, Set<Integer>> agentPorts, PodRanges
     return new NodeAddresses(ports, PodRanges.of(nodes, self), nodes.stream().anyMatch(KubeletNodes::hasKubelet));
   }
 
-  /** The fields of a node that {@link #of} reads. Nodes change all the time, but these hardly ever. */
+  /** Returns the fields that {@link #of} reads, which change far less often than the Node. */
   public static List<Object> inputs(Node node) {
     return List.of(PodRanges.Claim.of(node), agentPort(node), KubeletNodes.hasKubelet(node));
   }

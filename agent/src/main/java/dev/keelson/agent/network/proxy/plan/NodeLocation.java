@@ -10,8 +10,8 @@ import java.util.List;
 /**
  * The location of this node in the cluster.
  *
- * @param zone empty when it is in none
- * @param podNetworks whose packets come from pods of this node. Another pod network may give them any address of the
+ * @param zone empty if the node has no zone label
+ * @param podNetworks the source ranges of this node's pods. Another network plugin may give pods any address of the
  *     cluster's range, as Calico does.
  */
 public record NodeLocation(String node, String zone, List<String> podNetworks) {
@@ -19,7 +19,6 @@ public record NodeLocation(String node, String zone, List<String> podNetworks) {
     podNetworks = List.copyOf(podNetworks);
   }
 
-  /** As the API has the node. */
   public static NodeLocation of(Node node) {
     var claim = PodRanges.Claim.of(node);
     boolean anywhere = ClusterNetwork.of(node).mode() == ClusterNetwork.Mode.NONE && !claim.cluster().isEmpty();
@@ -28,7 +27,6 @@ public record NodeLocation(String node, String zone, List<String> podNetworks) {
         (anywhere ? claim.cluster() : claim.networks()).stream().map(Network::toString).toList());
   }
 
-  /** Those of one kind. */
   public List<String> podNetworks(Family family) {
     return podNetworks.stream().filter(network -> Family.of(network) == family).toList();
   }

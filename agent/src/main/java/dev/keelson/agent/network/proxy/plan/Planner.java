@@ -43,9 +43,9 @@ public final class Planner {
   private Planner() {}
 
   /**
-   * One plan for each port and family of addresses; none for what has no address of its own.
+   * Returns one plan for each port and IP family; none for a service without a cluster IP.
    *
-   * @param slices all of the service
+   * @param slices all slices of the service
    * @param unreachable pod networks whose endpoints are used only if there are no others
    * @throws IllegalArgumentException if the service needs too many rules
    */
@@ -81,7 +81,7 @@ public final class Planner {
     return plans;
   }
 
-  /** An estimate that holds for both backends. */
+  /** Estimates the number of rules, for either backend. */
   private static long rules(PortAddresses addresses, Policy policy, int endpoints) {
     long destinations = 1L + addresses.external().size() + addresses.balancer().size();
     return destinations * (1 + endpoints) + policy.sourceRanges().map(List::size).orElse(0)
@@ -95,12 +95,12 @@ public final class Planner {
   private static PortAddresses portAddresses(Service service, ServicePort port, Family family) {
     var spec = service.spec();
     var cluster = spec.clusterIPs().isEmpty() ? Stream.of(spec.clusterIP()) : spec.clusterIPs().stream();
-    // A balancer with the mode Proxy has changed the address already: its packets come to node ports.
+    // A load balancer with ipMode Proxy rewrites the destination, so its packets arrive at node ports.
     var ingresses = service.status().loadBalancer().ingress().stream()
         .filter(ingress -> !ingress.ipMode().orElse("VIP").equals("Proxy"))
         .map(LoadBalancerIngress::ip);
     var balancer = addresses(ingresses, family);
-    // As an external address, the balancer's own would bypass the source ranges.
+    // As an external IP, the load balancer's address would bypass the source ranges.
     var external = addresses(spec.externalIPs().stream(), family).stream()
         .filter(address -> !balancer.contains(address)).toList();
     return new PortAddresses(port.port(), addresses(cluster, family), external, balancer, port.nodePort());
@@ -144,7 +144,7 @@ public final class Planner {
     return candidates;
   }
 
-  /** In one spelling: the kernel refuses all rules when two services have an address that only looks like two. */
+  /** Normalizes addresses, because the kernel rejects all rules if two services spell one address differently. */
   private static List<String> addresses(Stream<String> texts, Family family) {
     return texts.map(IpSyntax::parse).flatMap(Optional::stream).filter(address -> Family.of(address) == family)
         .map(InetAddress::getHostAddress).distinct().toList();

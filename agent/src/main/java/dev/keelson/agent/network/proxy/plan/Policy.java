@@ -7,10 +7,11 @@ import java.util.Optional;
 /**
  * Restrictions for the clients and endpoints of a service.
  *
- * @param affinitySeconds how long a client stays with its endpoint; 0 when it need not
- * @param innerLocal packets from the cluster stay on their node
- * @param outerLocal packets from outside stay on the node where they arrive, and keep their source address
- * @param sourceRanges who may use the load balancer's addresses: everybody if absent, nobody if the list is empty
+ * @param affinitySeconds how long a client stays with its endpoint; 0 without session affinity
+ * @param innerLocal {@code internalTrafficPolicy: Local}: packets from the cluster stay on their node
+ * @param outerLocal {@code externalTrafficPolicy: Local}: packets from outside stay on the node where they arrive, and
+ *     keep their source address
+ * @param sourceRanges the clients that may use the load balancer's addresses: all if absent, none if the list is empty
  */
 public record Policy(int affinitySeconds, boolean innerLocal, boolean outerLocal,
     Optional<List<Network>> sourceRanges) {}

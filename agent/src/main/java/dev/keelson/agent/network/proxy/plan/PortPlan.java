@@ -6,9 +6,9 @@ import java.util.List;
 /**
  * Where packets for one port of a service go, for one address family.
  *
- * @param everywhere the endpoints that may answer
- * @param here those of this node, for whoever has to stay on it
- * @param answering all that still answer, also whom new clients are not led to
+ * @param everywhere the endpoints for new connections, in the whole cluster
+ * @param here the endpoints for new connections on this node, for the traffic policy Local
+ * @param answering all serving endpoints, including those that get no new connections
  */
 public record PortPlan(PortName name, Family family, PortAddresses addresses, Policy policy,
     List<ProxyEndpoint> everywhere, List<ProxyEndpoint> here, List<ProxyEndpoint> answering) {
@@ -18,7 +18,6 @@ public record PortPlan(PortName name, Family family, PortAddresses addresses, Po
     answering = List.copyOf(answering);
   }
 
-  /** The same at other addresses. */
   PortPlan with(PortAddresses others) {
     return new PortPlan(name, family, others, policy, everywhere, here, answering);
   }

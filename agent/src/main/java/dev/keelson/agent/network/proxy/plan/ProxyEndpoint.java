@@ -5,11 +5,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.Comparator;
 
-/**
- * The destination of a packet.
- *
- * @param local whether it is on this node
- */
+/** An endpoint to which the proxy sends packets. It is {@code local} if it is on this node. */
 public record ProxyEndpoint(String address, int port, boolean local) implements Comparable<ProxyEndpoint> {
   private static final Comparator<ProxyEndpoint> ORDER =
       Comparator.comparing(ProxyEndpoint::address).thenComparingInt(ProxyEndpoint::port)
@@ -20,7 +16,7 @@ public record ProxyEndpoint(String address, int port, boolean local) implements 
     return ORDER.compare(this, other);
   }
 
-  /** {@code 10.0.0.1:80}, {@code [fd00::1]:80}. */
+  /** Returns {@code 10.0.0.1:80} or {@code [fd00::1]:80}. */
   @Override
   public String toString() {
     return (Family.of(address) == Family.IPV4 ? address : "[" + address + "]") + ":" + port;
