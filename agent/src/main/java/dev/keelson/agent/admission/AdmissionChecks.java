@@ -22,7 +22,7 @@ public final class AdmissionChecks {
   public record Refusal(String reason, String message) {}
 
   /**
-   * Why the pod is rejected; empty if it is admitted.
+   * Returns why the pod is rejected; empty if it is admitted.
    *
    * @param running the node's other pods that have not terminated
    * @param pressures the node's current pressure conditions
@@ -66,7 +66,7 @@ public final class AdmissionChecks {
         .map(first -> new Refusal("OutOf" + first.resource(), first.message()));
   }
 
-  /** A critical pod for which {@link Preemption} cannot make room. */
+  /** Rejects a critical pod for which {@link Preemption} cannot make room. */
   private static Optional<Refusal> noVictims(Node node, Collection<Pod> running, Pod pod) {
     var missing = Preemption.unobtainable(node, running, pod).entrySet().stream()
         .map(each -> "(res: " + each.getKey() + ", q: " + each.getValue() + "), ").collect(Collectors.joining());

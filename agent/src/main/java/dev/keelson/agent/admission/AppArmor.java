@@ -23,7 +23,7 @@ public final class AppArmor {
     }
   }
 
-  /** Why the pod is rejected; empty if it is admitted. */
+  /** Returns why the pod is rejected; empty if it is admitted. */
   public static Optional<Refusal> refusal(boolean enabled, Pod pod) {
     boolean wanted = Containers.withResources(pod.spec()).stream()
         .flatMap(container -> AppArmorRequest.of(pod, container).stream())

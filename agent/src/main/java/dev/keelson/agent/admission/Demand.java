@@ -28,21 +28,21 @@ final class Demand {
     }
   }
 
-  /** The requests of a pod, including 1 of the resource "pods". */
+  /** Returns the requests of a pod, including 1 of the resource "pods". */
   static Map<String, Long> of(Pod pod) {
     var amounts = new HashMap<String, Long>();
     requests(pod).forEach((name, amount) -> amounts.put(name, number(name, amount)));
     return amounts;
   }
 
-  /** How much must be freed for the pod, by resource. */
+  /** Returns how much must be freed for the pod, by resource. */
   static Map<String, Long> missing(Node node, Collection<Pod> running, Pod pod) {
     var missing = new TreeMap<String, Long>();
     shortages(node, running, pod).forEach(shortage -> missing.put(shortage.resource(), shortage.missing()));
     return missing;
   }
 
-  /** Sorted by resource. */
+  /** Returns the resources that the node lacks for the pod, sorted by name. */
   static List<Shortage> shortages(Node node, Collection<Pod> running, Pod pod) {
     var allocatable = node.status().allocatable().texts();
     var used = new HashMap<String, Quantity>();

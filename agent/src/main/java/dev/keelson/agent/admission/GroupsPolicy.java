@@ -15,7 +15,7 @@ public final class GroupsPolicy {
     return pod.spec().securityContext().supplementalGroupsPolicy() == SupplementalGroupsPolicy.STRICT;
   }
 
-  /** Empty if the pod does not need the feature, or the runtime has it. */
+  /** Returns why the pod is rejected; empty if it does not need the feature, or the runtime supports it. */
   public static Optional<Refusal> refusal(boolean supported, Pod pod) {
     return supported || !isStrict(pod) ? Optional.empty()
         : Optional.of(new Refusal("SupplementalGroupsPolicyNotSupported", UNSUPPORTED));

@@ -23,7 +23,6 @@ record HostPort(String address, Protocol protocol, int port) {
     return ports;
   }
 
-  /** Whether the two ports conflict. */
   boolean conflictsWith(HostPort other) {
     return port == other.port && protocol == other.protocol
         && (address.equals(other.address) || address.equals(EVERY) || other.address.equals(EVERY));

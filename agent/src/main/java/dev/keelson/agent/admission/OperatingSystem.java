@@ -12,7 +12,7 @@ public final class OperatingSystem {
 
   private OperatingSystem() {}
 
-  /** Why a pod is rejected, in kubelet's words. */
+  /** Returns why a pod is rejected, in kubelet's words. */
   public static Optional<AdmissionChecks.Refusal> refusal(Pod pod) {
     if (!pod.metadata().labels().getOrDefault("kubernetes.io/os", LINUX).equals(LINUX)) {
       return Optional.of(new AdmissionChecks.Refusal("PodOSSelectorNodeLabelDoesNotMatch",

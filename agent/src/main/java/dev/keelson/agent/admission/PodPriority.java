@@ -11,7 +11,7 @@ public final class PodPriority {
 
   private PodPriority() {}
 
-  /** Static pods, and pods of the system priority classes. */
+  /** Whether the pod is static or has a system priority class. */
   public static boolean isCritical(Pod pod) {
     var source = pod.metadata().annotations().getOrDefault(SOURCE, "api");
     return !source.equals("api") || priority(pod) >= CRITICAL_MIN;

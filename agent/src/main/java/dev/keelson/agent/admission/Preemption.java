@@ -17,7 +17,7 @@ import java.util.TreeMap;
 public final class Preemption {
   private Preemption() {}
 
-  /** Empty if the pod is not critical, if it fits, or if it would not fit even without all pods that it outranks. */
+  /** Returns the pods to preempt; none if the pod is not critical, already fits, or cannot be made to fit. */
   public static List<Pod> victims(Node node, Collection<Pod> running, Pod pod) {
     if (!PodPriority.isCritical(pod) || !unobtainable(node, running, pod).isEmpty()) {
       return List.of();
@@ -29,7 +29,7 @@ public final class Preemption {
       var ofClass = new ArrayList<>(
           lowerClasses.stream().filter(each -> QosClass.of(each.spec()) == qos).toList());
       lowerClasses.removeAll(ofClass);
-      // A class gives only what the lower classes cannot.
+      // Preempt pods of this class only for what the lower classes cannot free.
       var share = without(without(missing, victims), lowerClasses);
       while (!share.isEmpty()) {
         var victim = closest(ofClass, share);
@@ -41,7 +41,7 @@ public final class Preemption {
     return List.copyOf(victims.reversed());
   }
 
-  /** What the pod would still lack, by resource, after all pods that it outranks are gone. */
+  /** Returns what the pod would still lack, by resource, after all pods that it outranks are gone. */
   static Map<String, Long> unobtainable(Node node, Collection<Pod> running, Pod pod) {
     return without(Demand.missing(node, running, pod), candidates(running, pod));
   }
@@ -57,7 +57,7 @@ public final class Preemption {
         .thenComparingLong(pod -> Demand.of(pod).getOrDefault("cpu", 0L))).orElseThrow();
   }
 
-  /** By fractions, so that bytes do not outweigh processors. 0 if the pod frees all that is missing. */
+  /** Measures what is still missing without this pod, in fractions, so that bytes do not outweigh CPUs. */
   private static double distance(Pod pod, Map<String, Long> missing) {
     var left = without(missing, List.of(pod));
     return missing.entrySet().stream()

@@ -11,10 +11,10 @@ public final class ResizeChecks {
   private ResizeChecks() {}
 
   /**
-   * Why the size cannot be allocated; empty if it can.
+   * Returns why the size cannot be allocated; empty if it can.
    *
    * @param others the node's other pods that have not terminated, with their allocated sizes
-   * @param pod with its allocated size
+   * @param pod the pod with its allocated size
    * @param resized the same pod with its desired size
    */
   public static Optional<PendingResize> refusal(Node node, Collection<Pod> others, Pod pod, Pod resized) {

@@ -26,7 +26,7 @@ public record Sysctls(List<String> patterns) {
     });
   }
 
-  /** Why the pod is rejected; empty if all its sysctls are allowed. */
+  /** Returns why the pod is rejected; empty if all its sysctls are allowed. */
   public Optional<Refusal> refusal(Pod pod) {
     var spec = pod.spec();
     for (var sysctl : spec.securityContext().sysctls()) {
@@ -57,7 +57,7 @@ public record Sysctls(List<String> patterns) {
     return slash < 0 || (dot >= 0 && dot < slash) ? name : name.replace('.', '\0').replace('/', '.').replace('\0', '/');
   }
 
-  /** The kernel namespace of a sysctl, as messages name it; empty if it has none. */
+  /** Returns the kernel namespace of a sysctl, as messages name it; empty if it has none. */
   private static String namespace(String name) {
     if (name.startsWith("net.")) {
       return "net";

@@ -3,10 +3,10 @@ package dev.keelson.agent.cgroup;
 import java.util.Optional;
 
 /**
- * The CPU and memory limits that the kernel has for a group.
+ * The CPU and memory limits that are currently set on a cgroup.
  *
  * @param cpuQuota microseconds in each {@link CpuShare#PERIOD}, or {@link GroupLimits#NONE}
- * @param memoryBytes or {@link GroupLimits#NONE}
+ * @param memoryBytes the memory limit, or {@link GroupLimits#NONE}
  */
 record Ceilings(long cpuQuota, long memoryBytes) {
   /** systemd rounds a quota up to a whole percent of a CPU. */
@@ -26,7 +26,7 @@ record Ceilings(long cpuQuota, long memoryBytes) {
     return isNear(cpuQuota, asked.cpuQuota(), QUOTA_STEP) && isNear(memoryBytes, asked.memoryLimitBytes(), MEMORY_STEP);
   }
 
-  /** The asked resources without the limits that they raise; empty if they lower none. */
+  /** Returns the desired resources with only their decreases applied; empty if no limit decreases. */
   Optional<ContainerResources> decreases(ContainerResources asked) {
     boolean cpu = lowers(cpuQuota, asked.cpuQuota());
     boolean memory = lowers(memoryBytes, asked.memoryLimitBytes());

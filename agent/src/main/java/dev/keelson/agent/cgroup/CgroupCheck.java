@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 public final class CgroupCheck {
   static final List<String> REQUIRED = List.of("cpu", "memory", "pids");
 
-  /** The kernel command line of Raspberry Pi OS: since Bookworm, and before it. */
+  /** The file with Raspberry Pi OS's kernel command line, since Bookworm, and before it. */
   private static final List<String> PI_COMMAND_LINES = List.of("boot/firmware/cmdline.txt", "boot/cmdline.txt");
 
   private CgroupCheck() {}
@@ -26,11 +26,7 @@ public final class CgroupCheck {
     }
   }
 
-  /**
-   * Returns what is wrong, if anything is.
-   *
-   * @param root of the file system: {@code /}, except in tests
-   */
+  /** Returns what is wrong, if anything is. {@code root} is the root directory, except in tests. */
   public static Optional<Problem> problem(Path root) throws IOException {
     var mounts = Mount.table(root.resolve("proc/self/mountinfo"));
     var available = Mounts.isUnified(mounts)

@@ -5,8 +5,8 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * Who creates the cgroups of pods and containers, and so what they are called. The names are kubelet's. Paths are
- * relative to the mount point of a hierarchy.
+ * The cgroup driver, which determines the names of the cgroups of pods and containers. The names are kubelet's. Paths
+ * are relative to the mount point of a hierarchy.
  */
 public enum CgroupDriver {
   /** Agent and runtime create directories: {@code kubepods/burstable/podUID/ID}. */
@@ -19,18 +19,18 @@ public enum CgroupDriver {
   private static final String SLICE = ".slice";
   private static final String SCOPE = ".scope";
 
-  /** As {@code --cgroup-driver} has it. */
+  /** Returns the value for {@code --cgroup-driver}. */
   @Override
   public String toString() {
     return name().toLowerCase(Locale.ROOT);
   }
 
-  /** The group of all pods. */
+  /** Returns the parent cgroup of all pods. */
   String top() {
     return this == SYSTEMD ? TOP + SLICE : TOP;
   }
 
-  /** The group that contains the pods of a class. */
+  /** Returns the cgroup of a QoS class. */
   String path(QosClass quality) {
     if (directory(quality).isEmpty()) {
       return top();
@@ -38,12 +38,12 @@ public enum CgroupDriver {
     return top() + "/" + (this == SYSTEMD ? TOP + "-" + directory(quality) + SLICE : directory(quality));
   }
 
-  /** In the name of a slice, a dash separates the levels of the tree. */
+  /** Returns a pod's cgroup. Slice names replace the UID's dashes, because a dash separates levels there. */
   String path(QosClass quality, String podUid) {
     return path(quality) + "/" + podPrefix(quality) + (this == SYSTEMD ? podUid.replace('-', '_') + SLICE : podUid);
   }
 
-  /** Guaranteed pods have no group of their class: they are directly below the top. */
+  /** Guaranteed pods have no QoS cgroup: they are directly below {@link #top}. */
   private static String directory(QosClass quality) {
     return switch (quality) {
       case GUARANTEED -> "";
@@ -59,7 +59,7 @@ public enum CgroupDriver {
     return TOP + "-" + (directory(quality).isEmpty() ? "" : directory(quality) + "-") + POD;
   }
 
-  /** Empty if this child of a class's group is not a pod's. */
+  /** Returns the pod UID in the name of a child of a QoS cgroup; empty if the child is not a pod's cgroup. */
   Optional<String> podUid(QosClass quality, String group) {
     if (!group.startsWith(podPrefix(quality))) {
       return Optional.empty();
@@ -68,7 +68,7 @@ public enum CgroupDriver {
     return Optional.of(this == SYSTEMD ? rest.replace(SLICE, "").replace('_', '-') : rest);
   }
 
-  /** Empty if this child of a pod's group is not a container's. Scopes are called {@code RUNTIME-ID.scope}. */
+  /** Returns the container ID in the name of a child of a pod's cgroup, if any. Scopes are {@code RUNTIME-ID.scope}. */
   Optional<String> containerId(String group) {
     if (this == CGROUPFS) {
       return Optional.of(group);

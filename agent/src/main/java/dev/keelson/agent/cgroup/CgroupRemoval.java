@@ -33,7 +33,7 @@ public final class CgroupRemoval {
         .map(Mount::target).distinct().toList(), SliceUnits.HERE);
   }
 
-  /** The processes of these pods. A kubelet uses the same groups for its own. */
+  /** Returns the processes of these pods only, because a kubelet's pods may be in the same tree. */
   public List<ProcessHandle> processes(Set<String> podUids) throws IOException {
     var pids = new ArrayList<Long>();
     for (var driver : CgroupDriver.values()) {

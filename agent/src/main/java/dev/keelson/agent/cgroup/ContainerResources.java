@@ -13,7 +13,7 @@ import java.util.Map;
  * @param cpuQuota microseconds in each period; 0 without a limit
  * @param memoryLimitBytes 0 without a limit
  * @param oomScoreAdj the higher, the sooner the kernel kills the container when the machine is out of memory
- * @param files values by the name of a file of cgroup v2
+ * @param files values for cgroup v2 files, by file name
  * @param hugePages bytes by page size, such as {@code 2MB}
  */
 public record ContainerResources(long cpuShares, long cpuQuota, long cpuPeriod, long memoryLimitBytes, int oomScoreAdj,
@@ -24,11 +24,7 @@ public record ContainerResources(long cpuShares, long cpuQuota, long cpuPeriod, 
   private static final int OOM_BURSTABLE_MAX = 999;
   private static final String NODE_CRITICAL = "system-node-critical";
 
-  /**
-   * Computes the limits from the container's spec.
-   *
-   * @param machineMemoryBytes the machine's total memory
-   */
+  /** Computes the limits from the container's spec and the machine's total memory. */
   public static ContainerResources of(Pod pod, Container container, long machineMemoryBytes) {
     var limits = limits(pod, container);
     var requests = PodAmounts.requestsOf(container).over(limits); // a missing request defaults to the limit
@@ -64,7 +60,7 @@ public record ContainerResources(long cpuShares, long cpuQuota, long cpuPeriod, 
     };
   }
 
-  /** Its own request, and an equal share of what the pod-level request has beyond those of all containers. */
+  /** Returns the container's request plus an equal share of the pod-level request that no container claims. */
   private static long memoryRequest(Pod pod, Container container) {
     long own = PodAmounts.requestsOf(container).over(PodAmounts.limitsOf(container)).get("memory").value();
     var spec = pod.spec();

@@ -23,7 +23,7 @@ final class ControlFiles {
     Files.writeString(directory.resolve(file), value.toString());
   }
 
-  /** For a setting that not every kernel has. */
+  /** Writes a setting that not every kernel has. */
   static void writeIfPresent(Path directory, String file, Object value) throws IOException {
     if (Files.exists(directory.resolve(file))) {
       write(directory, file, value);
@@ -35,7 +35,7 @@ final class ControlFiles {
         .collect(Collectors.toCollection(TreeSet::new));
   }
 
-  /** Empty when the kernel has no such file. */
+  /** Returns "" if the file does not exist. */
   static String text(Path directory, String file) throws IOException {
     try {
       return Files.readString(directory.resolve(file)).strip();
@@ -44,13 +44,13 @@ final class ControlFiles {
     }
   }
 
-  /** 0 when the kernel has no such file, or says {@code max}. */
+  /** Returns 0 if the file does not exist or contains {@code max}. */
   static long number(Path directory, String file) throws IOException {
     var text = text(directory, file);
     return text.isEmpty() || text.equals("max") ? 0 : Long.parseLong(text);
   }
 
-  /** Of a file with lines of a name and a number. */
+  /** Parses a file with lines of the form {@code NAME NUMBER}. */
   static Map<String, Long> table(Path directory, String file) throws IOException {
     var table = new HashMap<String, Long>();
     text(directory, file).lines().forEach(line -> {
@@ -62,7 +62,7 @@ final class ControlFiles {
     return table;
   }
 
-  /** Of a group and all groups below it. */
+  /** Returns the PIDs in a cgroup and its descendants. */
   static List<Long> processes(Path directory) throws IOException {
     var pids = new ArrayList<Long>();
     try {
@@ -92,7 +92,7 @@ final class ControlFiles {
     return groups;
   }
 
-  /** Its files go with it: the kernel knows no other way. Containers may have added groups, with any bytes as names. */
+  /** Removes a cgroup recursively; its files cannot be deleted singly. Children may have any bytes as names. */
   static void remove(Path directory) throws IOException {
     try {
       Files.deleteIfExists(directory);

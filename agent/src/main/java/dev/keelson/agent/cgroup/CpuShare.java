@@ -6,7 +6,7 @@ final class CpuShare {
   static final long SHARES_MIN = 2;
   static final long SHARES_MAX = 262_144;
 
-  /** In microseconds: how long a quota is for. */
+  /** The CFS period, in microseconds. */
   static final long PERIOD = 100_000;
 
   private static final long QUOTA_MIN = 1_000;
@@ -19,12 +19,12 @@ final class CpuShare {
     return Math.clamp(millis * SHARES_PER_CPU / MILLIS_PER_CPU, SHARES_MIN, SHARES_MAX);
   }
 
-  /** Microseconds in each {@link #PERIOD}. */
+  /** Converts millicores to microseconds per {@link #PERIOD}. */
   static long quota(long millis) {
     return Math.max(QUOTA_MIN, millis * PERIOD / MILLIS_PER_CPU);
   }
 
-  /** The same share as {@code cpu.weight} of the second version has it, from 1 to 10000. */
+  /** Converts {@code cpu.shares} to the {@code cpu.weight} of cgroup v2, from 1 to 10000. */
   static long weight(long shares) {
     return 1 + (shares - SHARES_MIN) * 9_999 / (SHARES_MAX - SHARES_MIN);
   }

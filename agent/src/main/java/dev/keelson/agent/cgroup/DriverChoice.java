@@ -21,12 +21,7 @@ import org.slf4j.LoggerFactory;
 public record DriverChoice(Optional<CgroupDriver> flag, Set<CgroupDriver> inUse, boolean systemd, boolean systemBus) {
   private static final Logger LOG = LoggerFactory.getLogger(DriverChoice.class);
 
-  /**
-   * Looks at the machine.
-   *
-   * @param root of the file system: {@code /}, except in tests
-   * @throws IOException with cause and remedy, if a controller is missing
-   */
+  /** Inspects the machine below {@code root}. Throws, with cause and remedy, if a controller is missing. */
   public static DriverChoice read(Path root, Optional<CgroupDriver> flag) throws IOException {
     var problem = CgroupCheck.problem(root);
     if (problem.isPresent()) {
@@ -45,7 +40,7 @@ public record DriverChoice(Optional<CgroupDriver> flag, Set<CgroupDriver> inUse,
     return new DriverChoice(flag, inUse, systemd, Files.exists(root.resolve("run/dbus/system_bus_socket")));
   }
 
-  /** For the agent's own containerd. Running containers cannot be moved, so their driver stays while they run. */
+  /** Chooses for the agent's own containerd. Containers cannot be moved, so their driver is kept while they run. */
   public CgroupDriver forOwnRuntime(String ociRuntime) throws IOException {
     // Only runc talks to systemd directly when there is no D-Bus daemon.
     boolean reachesSystemd = systemBus || Path.of(ociRuntime).endsWith("runc");
@@ -67,9 +62,9 @@ public record DriverChoice(Optional<CgroupDriver> flag, Set<CgroupDriver> inUse,
   }
 
   /**
-   * For the runtime of {@code --runtime-endpoint}, which cannot start a container with another driver than its own.
+   * Chooses for the runtime of {@code --runtime-endpoint}, which can start containers only with its own driver.
    *
-   * @param configured empty if the runtime does not tell
+   * @param configured the runtime's driver; empty if the runtime does not report it
    */
   public CgroupDriver forOtherRuntime(Optional<CgroupDriver> configured) throws IOException {
     if (configured.isPresent() && flag.isPresent() && !configured.equals(flag)) {

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 public record Freezer(Path control, String frozen, String thawed) {
   private static final String UNIFIED = "cgroup.freeze";
 
-  /** For a {@link PodCgroups#directory}; empty if the cgroup does not exist, or the kernel cannot freeze it. */
+  /** Returns the freezer of a {@link PodCgroups#directory}; empty if the cgroup is absent or cannot be frozen. */
   public static Optional<Freezer> of(Path directory) {
     // Version 1 mounts its hierarchies side by side. guard.c finds the freezer in the same way.
     var split = Path.of(directory.toString().replaceFirst("/memory/", "/freezer/"), "freezer.state");
@@ -24,7 +24,7 @@ public record Freezer(Path control, String frozen, String thawed) {
         .filter(freezer -> Files.exists(freezer.control)).findFirst();
   }
 
-  /** Whether all processes have stopped. True of a cgroup that has been removed. */
+  /** Whether all processes have stopped. True for a cgroup that has been removed. */
   public boolean isFrozen() throws IOException {
     try {
       return control.endsWith(UNIFIED)

@@ -6,8 +6,8 @@ import java.util.Map;
  * The limits of a control group.
  *
  * @param cpuQuota microseconds in each period, or {@link #NONE}
- * @param memoryBytes or {@link #NONE}
- * @param pidsMax or {@link #NONE}
+ * @param memoryBytes the memory limit, or {@link #NONE}
+ * @param pidsMax the process limit, or {@link #NONE}
  * @param hugePages bytes by page size; a size that is absent has no limit
  */
 record GroupLimits(long cpuShares, long cpuQuota, long memoryBytes, long pidsMax, Map<String, Long> hugePages) {
@@ -17,7 +17,7 @@ record GroupLimits(long cpuShares, long cpuQuota, long memoryBytes, long pidsMax
     return new GroupLimits(cpuShares, NONE, NONE, NONE, Map.of());
   }
 
-  /** These limits, but not below a group's present ones. */
+  /** Returns these limits, raised to a cgroup's current ones where those are higher. */
   GroupLimits atLeast(Ceilings present) {
     return new GroupLimits(cpuShares, higher(cpuQuota, present.cpuQuota()),
         higher(memoryBytes, present.memoryBytes()), pidsMax, hugePages);

@@ -7,35 +7,32 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/**
- * The hierarchy of control groups. Paths are relative to its mount point, without a leading slash: {@code
- * kubepods/burstable}.
- */
+/** The cgroup hierarchy. Paths are relative to its mount point, such as {@code kubepods/burstable}. */
 sealed interface GroupTree extends GroupWriter permits SplitTree, UnifiedTree {
   boolean exists(String path);
 
-  /** The directory of a group, in a hierarchy that has all its processes. */
+  /** Returns the directory of a group, in a hierarchy that has all its processes. */
   Path directory(String path);
 
   /** Sets what neither systemd nor the other limits cover: huge pages and, with version 1, swap. */
   void prepareExtras(String path, GroupLimits limits) throws IOException;
 
-  /** The files of version 2 that the runtime must write for each container; {@code top} is the group of all pods. */
+  /** Returns the cgroup v2 files that the runtime must write for each container; {@code top} contains all pods. */
   Map<String, String> containerFiles(String top);
 
   /** Whether the kernel can limit huge pages. */
   boolean hasHugePages() throws IOException;
 
-  /** The names of the groups directly beneath one. */
+  /** Returns the names of a group's direct children. */
   Set<String> children(String path) throws IOException;
 
-  /** Empty when there is no such group. */
+  /** Returns empty if the group does not exist. */
   Optional<Usage> usage(String path) throws IOException;
 
   Ceilings ceilings(String path) throws IOException;
 
   Transfers transfers(String path) throws IOException;
 
-  /** The ids of the processes in a group and below it. */
+  /** Returns the PIDs in a group and its descendants. */
   List<Long> processes(String path) throws IOException;
 }

@@ -23,7 +23,7 @@ record HugePages(List<String> resources) {
     return new HugePages(resources.stream().filter(resource -> resource.startsWith(PREFIX)).toList());
   }
 
-  /** Bytes by the kernel's name of the page size, such as {@code 2MB}. A size that was not requested gets 0. */
+  /** Returns bytes by the kernel's name of the page size, such as {@code 2MB}. A size that was not requested gets 0. */
   Map<String, Long> limits(Amounts requested) {
     var limits = new TreeMap<String, Long>();
     for (var resource : resources) {
@@ -36,7 +36,7 @@ record HugePages(List<String> resources) {
    * Writes the limits that the kernel has files for. With the limit of reservations, a program that asks for too much
    * gets an error from mmap, and not SIGBUS later.
    *
-   * @param suffix of the files' names, which differs between the versions of cgroups
+   * @param suffix the end of the file names, which differs between cgroup v1 and v2
    */
   static void write(Path group, String suffix, Map<String, Long> limits) {
     limits.forEach((size, bytes) -> {

@@ -41,7 +41,7 @@ final class Mounts {
         .reduce((_, later) -> later).filter(mount -> mount.type().equals("cgroup2")).isPresent();
   }
 
-  /** The hierarchies of version 1 by controller. Those in the usual place win: a pod's subPath may repeat them. */
+  /** Returns the v1 hierarchies by controller. Prefers {@link #USUAL}, since a pod's subPath may mount them again. */
   static Map<String, Path> places(List<Mount> mounts) {
     var places = new LinkedHashMap<String, Path>();
     for (var mount : mounts) {

@@ -5,7 +5,7 @@ import java.util.Map;
 
 /**
  * Attributes a pod's out-of-memory kills to its containers. systemd removes a container's scope when its last process
- * exits, often before containerd has read that the kernel killed it. The pod's slice keeps counting. Any thread.
+ * exits, often before containerd has read that the kernel killed it. The pod's slice keeps counting. Thread-safe.
  */
 final class OomKills {
   private final Map<String, Count> byPod = new HashMap<>();
@@ -20,7 +20,7 @@ final class OomKills {
     }
   }
 
-  /** Starts to follow a pod, unless it is followed. Earlier kills belong to no container. */
+  /** Starts tracking a pod, unless it is tracked already. Earlier kills are attributed to no container. */
   synchronized void follow(String podUid, long kills) {
     byPod.putIfAbsent(podUid, new Count(kills));
   }
@@ -32,7 +32,7 @@ final class OomKills {
   /**
    * Whether a container that got SIGKILL was out of memory.
    *
-   * @param kills in the pod so far, without those in its other containers that still have a group
+   * @param kills the pod's OOM kills so far, without those in its other containers that still have a group
    */
   synchronized boolean attribute(String podUid, String container, String id, long kills) {
     var count = byPod.get(podUid);

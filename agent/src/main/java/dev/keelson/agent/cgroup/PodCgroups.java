@@ -17,9 +17,9 @@ import java.util.TreeMap;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * The control groups of pods: {@code kubepods/pod<uid>} for guaranteed pods, {@code kubepods/burstable/pod<uid>} and
- * {@code kubepods/besteffort/pod<uid>} for the others, or the slices of {@link CgroupDriver#SYSTEMD}. Any thread; one
- * lock guards the CPU shares of the QoS classes.
+ * Creates, resizes and removes the cgroups of pods: {@code kubepods/pod<uid>} for guaranteed pods,
+ * {@code kubepods/burstable/pod<uid>} and {@code kubepods/besteffort/pod<uid>} for the others, or the slices of
+ * {@link CgroupDriver#SYSTEMD}. Thread-safe: one lock guards the CPU shares of the QoS classes.
  */
 public final class PodCgroups {
   private final GroupTree tree;
@@ -40,10 +40,11 @@ public final class PodCgroups {
   }
 
   /**
-   * Finds the control groups of this program's namespace, and creates the tree with the cgroupfs driver.
+   * Finds the control groups of the agent's namespace, and creates the tree with the cgroupfs driver.
    *
    * @param proc the kernel's {@code /proc}
-   * @param allocatable of the node; {@code pid}, if present, limits the processes of all pods together
+   * @param allocatable the node's allocatable resources; {@code pid}, if present, limits the processes of all pods
+   *     together
    * @param memoryFree the eviction threshold, which is added to the allocatable memory
    * @param podPidsMax processes and threads of each pod; no limit unless it is positive
    */
@@ -52,7 +53,7 @@ public final class PodCgroups {
     return open(Mounts.tree(Mount.table(proc.resolve("self/mountinfo"))), allocatable, memoryFree, podPidsMax);
   }
 
-  /** The same with the systemd driver. */
+  /** Like {@link #open(Path, Map, Quantity, long)}, but with the systemd driver. */
   public static PodCgroups openSlices(Path proc, Map<String, String> allocatable, Quantity memoryFree, long podPidsMax)
       throws IOException {
     var tree = Mounts.tree(Mount.table(proc.resolve("self/mountinfo")));
@@ -99,7 +100,7 @@ public final class PodCgroups {
     write(pod, tree.children(path).isEmpty() ? limits(pod) : limits(pod).atLeast(tree.ceilings(path)));
   }
 
-  /** Sets the limits of a pod's cgroup to the pod's size. Those of its containers must not be higher. */
+  /** Sets the limits of a pod's cgroup to the pod's size. Its containers' limits must not be higher. */
   public void resize(Pod pod) throws IOException {
     write(pod, limits(pod));
   }
@@ -126,7 +127,7 @@ public final class PodCgroups {
     return ceilings(pod, containerId).filter(present -> !present.match(resources)).isPresent();
   }
 
-  /** The new resources of a container without the limits that they raise; empty if they lower none. */
+  /** Returns a container's new resources with only their decreases applied; empty if no limit decreases. */
   public Optional<ContainerResources> decreases(Pod pod, String containerId, ContainerResources resources)
       throws IOException {
     return ceilings(pod, containerId).flatMap(present -> present.decreases(resources));
@@ -137,13 +138,13 @@ public final class PodCgroups {
     return group == null ? Optional.empty() : Optional.of(tree.ceilings(group.substring(1)));
   }
 
-  /** The limits of one of a pod's containers on this machine. */
+  /** Returns the limits of one of a pod's containers on this machine. */
   public ContainerResources resources(Pod pod, Container container, long machineMemoryBytes) {
     return ContainerResources.of(pod, container, machineMemoryBytes)
         .with(tree.containerFiles(driver.top()), hugePages.limits(ContainerResources.limits(pod, container)));
   }
 
-  /** With version 1, a group's count does not include its children. */
+  /** Whether {@link OomKills} is needed and usable. With cgroup v1, a group's count excludes its children. */
   private boolean losesOomKills() {
     return driver == CgroupDriver.SYSTEMD && tree instanceof UnifiedTree;
   }
@@ -183,7 +184,7 @@ public final class PodCgroups {
     }
   }
 
-  /** The uids of all pods that have a cgroup, whoever created it. */
+  /** Returns the UIDs of all pods that have a cgroup, even one that the agent did not create. */
   public Set<String> podUids() throws IOException {
     var uids = new HashSet<String>();
     for (var quality : QosClass.values()) {
@@ -192,32 +193,32 @@ public final class PodCgroups {
     return uids;
   }
 
-  /** What all of this program's namespace uses: the whole node. */
+  /** Returns the usage of the root cgroup, which is that of the whole node. */
   public Optional<Usage> nodeUsage() throws IOException {
     return tree.usage("");
   }
 
-  /** What all pods use together. */
+  /** Returns the usage of all pods together. */
   public Optional<Usage> usage() throws IOException {
     return tree.usage(driver.top());
   }
 
-  /** Empty when the pod has no group. */
+  /** Returns empty if the pod has no cgroup. */
   public Optional<Usage> usage(Pod pod) throws IOException {
     return tree.usage(path(pod));
   }
 
-  /** Of one of the {@link #containerGroups}; empty when it is gone. */
+  /** Returns the usage of one of the {@link #containerGroups}; empty if it is gone. */
   public Optional<Usage> usage(String group) throws IOException {
     return tree.usage(group.substring(1));
   }
 
-  /** The ids of a pod's containers, its sandbox's among them. */
+  /** Returns the IDs of a pod's containers and sandbox. */
   public Set<String> containerIds(Pod pod) throws IOException {
     return containerGroups(pod).keySet();
   }
 
-  /** By the ids of a pod's containers, its sandbox's among them. */
+  /** Returns the usage of a pod's containers and sandbox, by ID. */
   public Map<String, Usage> containerUsages(Pod pod) throws IOException {
     var usages = new TreeMap<String, Usage>();
     for (var group : containerGroups(pod).entrySet()) {
@@ -226,7 +227,7 @@ public final class PodCgroups {
     return usages;
   }
 
-  /** The absolute paths of the groups of a pod's containers and sandbox, by their ids. */
+  /** Returns the absolute cgroup paths of a pod's containers and sandbox, by ID. */
   public Map<String, String> containerGroups(Pod pod) throws IOException {
     var groups = new TreeMap<String, String>();
     var path = path(pod);
@@ -236,12 +237,12 @@ public final class PodCgroups {
     return groups;
   }
 
-  /** Of one of the {@link #containerGroups}. */
+  /** Returns the disk I/O of one of the {@link #containerGroups}. */
   public Transfers transfers(String group) throws IOException {
     return tree.transfers(group.substring(1));
   }
 
-  /** Any process of a pod's containers, which sees the pod's network; empty when none runs. */
+  /** Returns a PID in the pod's network namespace; empty if no container runs. */
   public Optional<Long> process(Pod pod) throws IOException {
     for (var group : containerGroups(pod).values()) {
       var processes = tree.processes(group.substring(1));
@@ -256,17 +257,17 @@ public final class PodCgroups {
     return driver;
   }
 
-  /** The absolute path of the group of all pods. */
+  /** Returns the absolute path of the parent cgroup of all pods. */
   public String top() {
     return "/" + driver.top();
   }
 
-  /** The pod's cgroup parent for the container runtime. */
+  /** Returns the pod's cgroup parent for the container runtime. */
   public String parent(Pod pod) {
     return "/" + path(pod);
   }
 
-  /** The directory below which the kernel lists all processes of the pod. It need not exist. */
+  /** Returns the directory below which the kernel lists all processes of the pod. It need not exist. */
   public Path directory(Pod pod) {
     return tree.directory(path(pod));
   }
@@ -278,7 +279,7 @@ public final class PodCgroups {
     Freezer.thaw(directory); // with version 1, a process that a backup has frozen cannot exit
   }
 
-  /** The ids of the processes in a pod's {@link #directory}. */
+  /** Returns the PIDs in a pod's {@link #directory}. */
   public static List<Long> processes(Path directory) throws IOException {
     return ControlFiles.processes(directory);
   }
@@ -287,7 +288,7 @@ public final class PodCgroups {
     return driver.path(QosClass.of(pod.spec()), pod.uid());
   }
 
-  /** The CPU shares of the burstable group follow the sum of its pods' requests. */
+  /** Sets the CPU shares of the Burstable cgroup to the sum of its pods' requests. */
   private void shareBurstable() throws IOException {
     long millis = burstableMillis.values().stream().mapToLong(Long::longValue).sum();
     writer.prepare(driver.path(QosClass.BURSTABLE), GroupLimits.ofShares(CpuShare.shares(millis)));

@@ -9,7 +9,7 @@ import dev.keelson.orchestrator.value.Quantity;
 final class PodLimits {
   private PodLimits() {}
 
-  /** @param pidsMax the same for every pod, or {@link GroupLimits#NONE} */
+  /** @param pidsMax the process limit of every pod, or {@link GroupLimits#NONE} */
   static GroupLimits of(Pod pod, QosClass quality, long pidsMax, HugePages hugePages) {
     var spec = pod.spec();
     var pages = hugePages.limits(PodAmounts.requests(spec));

@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The slices of pods as units of systemd. It uses {@code systemctl}, which needs no D-Bus daemon. All files are below
+ * Manages the systemd slice units of pods. Uses {@code systemctl}, which needs no D-Bus daemon. All files are below
  * {@code /run}, so a reboot removes them.
  *
  * @param run systemd's runtime directory
@@ -32,7 +32,7 @@ record SliceUnits(Path run, Systemctl systemctl) {
   private static final String SCOPES = "cri-containerd-.scope";
   private static final Pattern VERSION = Pattern.compile("systemd (\\d{1,9})");
   private static final int SCOPE_OOM_POLICY_SINCE = 252;
-  /** systemd does not answer while it executes itself again, as during an upgrade of packages. */
+  /** systemd does not respond while it re-executes itself, as during a package upgrade. */
   private static final int ATTEMPTS = 4;
   private static final Duration PAUSE = Duration.ofSeconds(1);
 
@@ -93,12 +93,12 @@ record SliceUnits(Path run, Systemctl systemctl) {
     return run.resolve("system").resolve(units + ".d");
   }
 
-  /** Where {@code systemctl set-property --runtime} stores a unit's properties. */
+  /** Returns where {@code systemctl set-property --runtime} stores a unit's properties. */
   private Path properties(String unit) {
     return run.resolve("system.control").resolve(unit + ".d");
   }
 
-  /** If not, a {@code kubepods.slice} belongs to a kubelet. */
+  /** Whether the agent's drop-ins exist. Without them, a {@code kubepods.slice} belongs to a kubelet. */
   boolean isInstalled() {
     return Files.exists(shared(TOP).resolve(DROP_IN));
   }
@@ -111,14 +111,14 @@ record SliceUnits(Path run, Systemctl systemctl) {
     systemctl.run(List.of("start", unit));
   }
 
-  /** systemd applies them at once, and again after each reload. */
+  /** Sets unit properties, which systemd applies at once and again after each reload. */
   void set(String unit, List<String> properties) throws IOException {
     var arguments = new ArrayList<>(List.of("set-property", "--runtime", unit));
     arguments.addAll(properties);
     systemctl.run(arguments);
   }
 
-  /** Also stops all units in it. {@code systemctl revert} would delete the files too, but it reloads systemd. */
+  /** Stops a unit with all units in it, and deletes its properties. {@code systemctl revert} would reload systemd. */
   void stop(String unit) throws IOException {
     systemctl.run(List.of("stop", unit));
     Removal.tree(properties(unit));

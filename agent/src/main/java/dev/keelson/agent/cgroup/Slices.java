@@ -5,8 +5,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Has systemd create groups and set their limits. Limits that are written to a slice's files directly would be lost at
- * the next {@code systemctl daemon-reload}.
+ * Creates cgroups and sets their limits through systemd. Limits that are written to a slice's files directly would be
+ * lost at the next {@code systemctl daemon-reload}.
  */
 record Slices(GroupTree tree, SliceUnits units) implements GroupWriter {
   private static final long MICROS_PER_PERCENT = CpuShare.PERIOD / 100;

@@ -15,10 +15,10 @@ import java.util.Set;
 /**
  * Control groups version 1: a hierarchy for each controller.
  *
- * @param places of each controller; some share one
+ * @param places the mount point of each controller; some controllers share one
  */
 record SplitTree(Map<String, Path> places) implements GroupTree {
-  /** What the kernel writes where there is no limit, rounded down to whole pages, which have up to 64 KB. */
+  /** The kernel's value for "no limit", rounded down to whole pages of up to 64 KB. */
   private static final long NO_MEMORY_LIMIT = Long.MAX_VALUE / 65_536 * 65_536;
 
   SplitTree {
@@ -68,7 +68,7 @@ record SplitTree(Map<String, Path> places) implements GroupTree {
     return places.containsKey("hugetlb");
   }
 
-  /** A new group has no processors, and nothing could run there. */
+  /** Copies the parent's cpuset, because a new cgroup has no CPUs and nothing could run in it. */
   private static void inheritProcessors(Path root, String path) throws IOException {
     var parent = root;
     for (var name : Path.of(path)) {
@@ -130,7 +130,7 @@ record SplitTree(Map<String, Path> places) implements GroupTree {
         memoryLimit(group("memory", path)));
   }
 
-  /** 0 without a limit. */
+  /** Returns 0 if there is no limit. */
   private static long memoryLimit(Path group) throws IOException {
     long limit = ControlFiles.number(group, "memory.limit_in_bytes");
     return limit >= NO_MEMORY_LIMIT ? 0 : limit;
@@ -146,7 +146,7 @@ record SplitTree(Map<String, Path> places) implements GroupTree {
     return new Transfers(sum(bytes, " Read "), sum(bytes, " Write "), sum(times, " Read "), sum(times, " Write "));
   }
 
-  /** Of the lines of all disks: {@code 254:0 Read 4096}. */
+  /** Sums over all disks, from lines such as {@code 254:0 Read 4096}. */
   private static long sum(String lines, String operation) {
     return lines.lines().filter(line -> line.contains(operation))
         .mapToLong(line -> Long.parseLong(line.substring(line.lastIndexOf(' ') + 1))).sum();
@@ -158,11 +158,11 @@ record SplitTree(Map<String, Path> places) implements GroupTree {
   }
 
   private static Memory memory(Path group) throws IOException {
-    var figures = ControlFiles.table(group, "memory.stat");
+    var stat = ControlFiles.table(group, "memory.stat");
     return new Memory(ControlFiles.number(group, "memory.usage_in_bytes"),
-        figures.getOrDefault("total_inactive_file", 0L), figures.getOrDefault("total_rss", 0L),
-        figures.getOrDefault("total_cache", 0L), figures.getOrDefault("total_pgfault", 0L),
-        figures.getOrDefault("total_pgmajfault", 0L), memoryLimit(group),
-        figures.getOrDefault("total_swap", 0L));
+        stat.getOrDefault("total_inactive_file", 0L), stat.getOrDefault("total_rss", 0L),
+        stat.getOrDefault("total_cache", 0L), stat.getOrDefault("total_pgfault", 0L),
+        stat.getOrDefault("total_pgmajfault", 0L), memoryLimit(group),
+        stat.getOrDefault("total_swap", 0L));
   }
 }

@@ -11,8 +11,8 @@ import java.util.regex.Pattern;
 /**
  * Pressure stall information (PSI) of a control group: how much its tasks have waited for one resource.
  *
- * @param some while at least one task waited
- * @param full while all tasks waited
+ * @param some the time in which at least one task waited
+ * @param full the time in which all tasks waited
  */
 public record Stalls(Share some, Share full) {
   private static final List<String> RESOURCES = List.of("cpu", "memory", "io");
@@ -24,7 +24,7 @@ public record Stalls(Share some, Share full) {
     static final Share NONE = new Share(0, 0, 0, 0);
   }
 
-  /** By resource: cpu, memory and io. Empty where the kernel does not measure them. */
+  /** Returns the stalls of cpu, memory and io; empty where the kernel does not measure them. */
   static Map<String, Stalls> read(Path group) {
     var stalls = new HashMap<String, Stalls>();
     try {

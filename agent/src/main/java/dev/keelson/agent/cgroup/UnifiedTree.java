@@ -19,7 +19,7 @@ record UnifiedTree(Path root) implements GroupTree {
   private static final String SWAP = "memory.swap.max";
   private static final String OOM_GROUP = "memory.oom.group";
 
-  /** Where processes go that were at the top: a group that hands controllers on may have none of its own. */
+  /** The cgroup to which the root's processes are moved. A cgroup that delegates controllers must have none. */
   private static final String ASIDE = "system";
 
   @Override
@@ -80,7 +80,7 @@ record UnifiedTree(Path root) implements GroupTree {
     void write(String change) throws IOException;
   }
 
-  /** The kernel refuses the whole list if it refuses one controller, and pods can do without most of them. */
+  /** Enables controllers, one by one if the kernel rejects the list: pods can do without most of them. */
   static void enable(Path group, Set<String> controllers, SubtreeControl control) throws IOException {
     try {
       control.write(controllers.stream().map(controller -> "+" + controller).collect(Collectors.joining(" ")));
@@ -99,7 +99,7 @@ record UnifiedTree(Path root) implements GroupTree {
     }
   }
 
-  /** Only the machine's own top, which has no type, may have both processes and controllers to hand on. */
+  /** Moves the root's processes to {@link #ASIDE}, except in the machine's real root, which has no cgroup.type. */
   private void moveAside() throws IOException {
     if (!Files.exists(root.resolve("cgroup.type"))) {
       return;
@@ -111,7 +111,7 @@ record UnifiedTree(Path root) implements GroupTree {
         try {
           ControlFiles.write(aside, "cgroup.procs", process);
         } catch (IOException ended) {
-          // It is gone. If it still exists, enabling the controllers fails with a message.
+          // The process has exited. If it still exists, enabling the controllers fails with a message.
         }
       }
     }
@@ -166,7 +166,7 @@ record UnifiedTree(Path root) implements GroupTree {
     return new Transfers(sum(lines, "rbytes="), sum(lines, "wbytes="), sum(lines, "rios="), sum(lines, "wios="));
   }
 
-  /** Of the lines of all disks: {@code 254:0 rbytes=4096 wbytes=0 rios=1 …}. */
+  /** Sums over all disks, from lines such as {@code 254:0 rbytes=4096 wbytes=0 rios=1 …}. */
   private static long sum(String lines, String field) {
     return Stream.of(lines.split("\\s+", -1)).filter(word -> word.startsWith(field))
         .mapToLong(word -> Long.parseLong(word.substring(field.length()))).sum();
@@ -178,14 +178,14 @@ record UnifiedTree(Path root) implements GroupTree {
   }
 
   private static Memory memory(Path group) throws IOException {
-    var figures = ControlFiles.table(group, "memory.stat");
-    long anonymous = figures.getOrDefault("anon", 0L);
-    long files = figures.getOrDefault("file", 0L);
+    var stat = ControlFiles.table(group, "memory.stat");
+    long anonymous = stat.getOrDefault("anon", 0L);
+    long files = stat.getOrDefault("file", 0L);
     // The root group of a machine has no memory.current.
     var current = ControlFiles.text(group, "memory.current");
     return new Memory(current.isEmpty() ? anonymous + files : Long.parseLong(current),
-        figures.getOrDefault("inactive_file", 0L), anonymous, files, figures.getOrDefault("pgfault", 0L),
-        figures.getOrDefault("pgmajfault", 0L), ControlFiles.number(group, "memory.max"),
+        stat.getOrDefault("inactive_file", 0L), anonymous, files, stat.getOrDefault("pgfault", 0L),
+        stat.getOrDefault("pgmajfault", 0L), ControlFiles.number(group, "memory.max"),
         ControlFiles.number(group, "memory.swap.current"));
   }
 }

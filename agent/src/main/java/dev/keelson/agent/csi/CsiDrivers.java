@@ -25,12 +25,12 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The registered CSI drivers of a node. Any thread. Each has a worker "CSI driver" that updates its attach limit. */
+/** The registered CSI drivers of a node. Thread-safe. A worker "CSI driver" for each updates its attach limit. */
 public final class CsiDrivers implements PluginHandler, AutoCloseable {
   /** The type with which drivers register. */
   public static final String PLUGIN_TYPE = "CSIPlugin";
 
-  /** Kubelet's, in seconds, for all operations on volumes. */
+  /** Kubelet's histogram buckets for volume operations, in seconds. */
   public static final List<Double> BUCKETS =
       List.of(0.1, 0.25, 0.5, 1.0, 2.5, 5.0, 10.0, 15.0, 25.0, 50.0, 120.0, 300.0, 600.0);
 
@@ -46,14 +46,14 @@ public final class CsiDrivers implements PluginHandler, AutoCloseable {
   private final Timer durations = new Timer("csi_operations_seconds", "Duration of calls to CSI drivers.", BUCKETS,
       "driver_name", "method_name", "grpc_status_code", "migrated");
 
-  /** The newest last. A driver has two instances while it is updated. */
+  /** The registered instances, the newest last. A driver has two during an upgrade. */
   private final List<Instance> instances = new CopyOnWriteArrayList<>();
 
   private final class Instance {
     final Plugin plugin;
     final Worker follower = Workers.SYSTEM.named("CSI driver").build(this::followLimit);
     volatile DriverInfo info;
-    /** Only the follower uses this. */
+    /** Only the worker {@link #follower} uses this field. */
     private Optional<Duration> period = Optional.empty();
 
     Instance(Plugin plugin, DriverInfo info) {
@@ -71,7 +71,7 @@ public final class CsiDrivers implements PluginHandler, AutoCloseable {
     }
   }
 
-  /** @param arrived gets the name of each driver that registers */
+  /** @param arrived called with the name of each driver that registers */
   public CsiDrivers(ApiClient client, String node, InstantSource clock, Consumer<String> arrived) {
     this.client = client;
     this.clock = clock;
@@ -84,7 +84,7 @@ public final class CsiDrivers implements PluginHandler, AutoCloseable {
     reporter.start();
   }
 
-  /** For an informer of nodes. */
+  /** Handles an event of the Node informer. */
   public void nodeChanged(Optional<Node> before, Optional<Node> after) {
     reporter.nodeChanged(before, after);
   }
@@ -187,7 +187,7 @@ public final class CsiDrivers implements PluginHandler, AutoCloseable {
         + " not found in the list of registered CSI drivers; check that its node plugin runs on this node"));
   }
 
-  /** The metric shows {@code migrated}: whether the volume was translated from another type. */
+  /** Connects to a driver. {@code migrated} is a metric label: whether the volume was translated from another type. */
   public DriverClient connect(String driver, boolean migrated) throws CsiFailure {
     return new DriverClient(require(driver), migrated, durations, clock);
   }

@@ -8,7 +8,7 @@ import java.util.Set;
 public final class CsiFailure extends Exception {
   private static final long serialVersionUID = 1;
 
-  /** After these, the driver may have done the work, or may still be doing it. */
+  /** After these codes, the driver may have done the work, or may still be doing it. */
   private static final Set<Code> UNCERTAIN =
       Set.of(Code.CANCELLED, Code.DEADLINE_EXCEEDED, Code.UNAVAILABLE, Code.RESOURCE_EXHAUSTED, Code.ABORTED);
 
@@ -17,7 +17,7 @@ public final class CsiFailure extends Exception {
 
   private final Code code;
 
-  /** For a failure that no driver has reported. */
+  /** Creates a failure that did not come from a driver. */
   public CsiFailure(String message) {
     this(message, Code.OK);
   }
@@ -27,7 +27,7 @@ public final class CsiFailure extends Exception {
     this.code = code;
   }
 
-  /** The result of the call to the driver, if a call has failed. */
+  /** Returns the gRPC status code, if a call to the driver has failed. */
   public Optional<Code> code() {
     return Optional.of(code).filter(found -> found != Code.OK);
   }
@@ -37,7 +37,7 @@ public final class CsiFailure extends Exception {
     return !UNCERTAIN.contains(code);
   }
 
-  /** Never null, other than a Throwable's. */
+  /** Returns the message, which is never null. */
   public String text() {
     return String.valueOf(getMessage());
   }

@@ -16,11 +16,11 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * A connection to a driver, for the calls of one operation. A lasting one would wait out gRPC's back-off after each
- * restart of the driver. One thread.
+ * A connection to a driver for the calls of one operation, used only by that operation's thread. A long-lived
+ * connection would wait for gRPC's back-off after each restart of the driver.
  */
 public final class DriverClient implements AutoCloseable {
-  /** The same as kubelet's. */
+  /** The timeout of a call, as in kubelet. */
   private static final Duration CALL_MAX = Duration.ofMinutes(2);
   private static final int RESPONSE_BYTES_MAX = 1 << 20;
 

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.TreeSet;
 
 /**
- * What a driver says about this node.
+ * A driver's response to NodeGetInfo.
  *
  * @param volumesMax how many of its volumes can be attached; zero if there is no limit
  * @param topology labels for the node
@@ -22,7 +22,7 @@ record DriverInfo(String name, String nodeId, long volumesMax, Map<String, Strin
         name, info.getNodeId(), info.getMaxVolumesPerNode(), Map.copyOf(info.getAccessibleTopology().getSegmentsMap()));
   }
 
-  /** Its item in a CSINode's {@code spec.drivers}. */
+  /** Returns the driver's item in a CSINode's {@code spec.drivers}. */
   CSINodeDriver entry() {
     var entry = CSINodeDriver.empty().setName(name).setNodeID(nodeId);
     new TreeSet<>(topology.keySet()).forEach(key -> entry.editTopologyKeys().add(key));

@@ -22,7 +22,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
-/** One update of the objects that list a node's drivers: the CSINode, and the Node's labels and annotations. */
+/**
+ * Performs one update of the objects that list a node's drivers: the CSINode, and the Node's labels and annotations.
+ * Used under the lock of {@link NodeReporter}.
+ */
 final class DriverRecords {
   private static final String NODE_IDS = "csi.volume.kubernetes.io/nodeid";
 
@@ -50,7 +53,7 @@ final class DriverRecords {
       VolumeAnnotations.put(found, AzureVolumes.MIGRATED_PLUGINS, plugins);
       return client.update(CSINode.TYPE, found);
     }
-    if (found != null) { // of an earlier Node with this name, so the garbage collector may delete it at any time
+    if (found != null) { // It belongs to an earlier Node of this name and may be garbage-collected at any time.
       client.deleteIfThere(CSINode.TYPE, key, Deletion.usual().ifUid(found.uid()));
     }
     var fresh = CSINode.empty();
@@ -61,16 +64,16 @@ final class DriverRecords {
     return client.create(CSINode.TYPE, "", fresh);
   }
 
-  /** The part of a Node that these records depend on. If it changes, they have to be written again. */
+  /** Returns the Node's fields that these records depend on. A change requires writing the records again. */
   static List<String> basis(Node node) {
     return List.of(node.uid(), node.annotation(NODE_IDS));
   }
 
   /**
-   * Writes each driver by itself, so that an invalid one keeps no other out.
+   * Writes each driver separately, so that an invalid driver does not block the others.
    *
-   * @param keep whether the entry of a driver that is not among these stays
-   * @return by driver, why it could not be written
+   * @param keep whether to keep the entry of a driver that is not in {@code drivers}
+   * @return the error for each driver that could not be written
    */
   Map<String, String> write(Collection<DriverInfo> drivers, Predicate<String> keep) {
     var refusals = new HashMap<String, String>();
@@ -86,7 +89,7 @@ final class DriverRecords {
     return refusals;
   }
 
-  /** The drivers that the CSINode lists. */
+  /** Returns the drivers that the CSINode lists. */
   Set<String> listed() {
     return entries().keySet();
   }
@@ -136,7 +139,7 @@ final class DriverRecords {
     }
   }
 
-  /** Servers write an absent list as null. */
+  /** Returns the fields to compare. Whole entries may differ, because servers write an absent list as null. */
   private static List<Object> fields(CSINodeDriver entry) {
     return List.of(entry.nodeID(), entry.topologyKeys(), entry.allocatable().count());
   }
@@ -153,7 +156,7 @@ final class DriverRecords {
     csiNode = client.update(CSINode.TYPE, next);
   }
 
-  /** A Node that somebody else has created lacks the annotation without which no volume is attached to it. */
+  /** Sets the node IDs, and the annotation that attaching requires, which a Node created by others lacks. */
   private void annotate() {
     var ids = JsonNodeFactory.instance.objectNode();
     entries().forEach((name, entry) -> ids.put(name, entry.nodeID()));

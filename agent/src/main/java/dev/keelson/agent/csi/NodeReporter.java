@@ -22,8 +22,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps what the API says about this node's drivers and volumes up to date. Any thread. The worker "CSI node reporter"
- * sends the writes that no caller waits for, and retries those that fail.
+ * Reports this node's CSI drivers and volumes in use to the API. Thread-safe. The worker "CSI node reporter" sends the
+ * writes that no caller waits for, and retries those that fail.
  */
 final class NodeReporter implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(NodeReporter.class);
@@ -68,7 +68,7 @@ final class NodeReporter implements AutoCloseable {
     return inUse;
   }
 
-  /** The Node may have been created again, or restored from a backup. */
+  /** Schedules a write if the Node differs from what was reported, as after it was recreated or restored. */
   void nodeChanged(Optional<Node> before, Optional<Node> after) {
     after.filter(object -> object.name().equals(node)).ifPresent(own -> {
       if (!before.map(DriverRecords::basis).equals(Optional.of(DriverRecords.basis(own)))) {
@@ -80,7 +80,7 @@ final class NodeReporter implements AutoCloseable {
     });
   }
 
-  /** Returns why the API does not take this driver. While the API is away, the driver is recorded later. */
+  /** Records the drivers, and returns why the API rejects this one. If the API is unreachable, retries later. */
   Optional<String> writeNow(String driver) {
     try {
       return Optional.ofNullable(writeDrivers().get(driver));

@@ -10,14 +10,14 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** The node's {@code status.volumesInUse}: the volumes that the control plane must not detach. Any thread. */
+/** The node's {@code status.volumesInUse}: the volumes that the control plane must not detach. Thread-safe. */
 public final class VolumesInUse {
   private final ApiClient client;
   private final String node;
   private final Runnable writeSoon;
   private final Set<String> names = ConcurrentHashMap.newKeySet();
 
-  /** Those that the Node certainly lists. Guarded by this, which is held during a request. */
+  /** The volumes that the Node certainly lists. Guarded by this, which is held during a request. */
   private final Set<String> written = new HashSet<>();
 
   VolumesInUse(ApiClient client, String node, Runnable writeSoon) {
@@ -26,7 +26,7 @@ public final class VolumesInUse {
     this.writeSoon = writeSoon;
   }
 
-  /** For a volume that an earlier agent has mounted. Does not block. */
+  /** Adds a volume that an earlier agent has mounted. Does not block. */
   public void restore(String name) {
     names.add(name);
   }

@@ -1,9 +1,8 @@
 /**
- * The storage drivers of a node: their registration, the calls to them, and what the Node and its CSINode say about
- * them.
+ * Registers the CSI drivers of a node, calls them, and records them in the Node and its CSINode.
  *
- * <p>Enter at {@link dev.keelson.agent.csi.CsiDrivers}. Its state is in memory, because drivers register again with a
- * new agent. One worker keeps the API up to date.
+ * <p>Start reading at {@link dev.keelson.agent.csi.CsiDrivers}. Its state is in memory, because drivers register again
+ * with a new agent. Calls to drivers run on the caller's thread; the worker "CSI node reporter" updates the API.
  *
  * <p>Must not know: pods, and when a volume is mounted.
  */

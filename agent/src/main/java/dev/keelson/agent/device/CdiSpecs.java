@@ -20,7 +20,7 @@ public record CdiSpecs(List<Path> directories) {
   public static final CdiSpecs HERE = new CdiSpecs(List.of(Path.of("/etc/cdi"), Path.of("/var/run/cdi")));
 
   /**
-   * The {@code containerEdits} of the devices, each after those of its whole file.
+   * Returns the {@code containerEdits} of the devices, each preceded by the edits common to its spec file.
    *
    * @param names such as {@code example.com/gpu=gpu0}
    */

@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The prepared claims of a node, in memory and in one file each. The caller holds the lock of the claim it changes. */
+/** A node's prepared claims, in memory and in one file each. Thread-safe if a writer holds the claim's lock. */
 final class Checkpoint {
   private static final Logger LOG = LoggerFactory.getLogger(Checkpoint.class);
 
@@ -43,7 +43,7 @@ final class Checkpoint {
     claims.put(claim.uid(), claim);
   }
 
-  /** Needs no space on the disk, so that pods can be evicted from a full one. */
+  /** Like {@link #put}, but tolerates a failed write, so that pods can be evicted from a full disk. */
   void putIfPossible(PreparedClaim claim) {
     try {
       put(claim);

@@ -23,7 +23,7 @@ public record CheckpointFiles<T>(Path directory, Class<T> type) {
   private static final String SUFFIX = ".json";
   private static final String DRAFT = ".new";
 
-  /** Not loaded on a node without records. */
+  /** A lazy holder: a node without records never loads it. */
   private static final class Format {
     static final ObjectMapper JSON = new ObjectMapper().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
 
@@ -31,9 +31,9 @@ public record CheckpointFiles<T>(Path directory, Class<T> type) {
   }
 
   /**
-   * By key. Deletes damaged files.
+   * Returns all records by key, and deletes damaged files.
    *
-   * @param consequence of that, for the log
+   * @param consequence what such a deletion means, for the log
    */
   public Map<String, T> readAll(String consequence) throws IOException {
     var records = new HashMap<String, T>();

@@ -14,7 +14,7 @@ import java.util.Set;
 
 /** Reads the claims of a pod from the API, and checks that the pod may use them. */
 record ClaimLookup(ApiClient client) {
-  /** By their names in the pod. */
+  /** Returns the claims by their names in the pod. */
   Map<String, PreparedClaim> of(Pod pod) throws DeviceFailure {
     var generated = new HashSet<>(Set.of(PodClaims.EXTENDED));
     for (var entry : pod.spec().resourceClaims()) {

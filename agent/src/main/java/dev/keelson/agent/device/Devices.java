@@ -26,8 +26,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Prepares a claim before the first of its pods on this node starts, and unprepares it after the last. Any thread;
- * blocks. Each deleted pod that still has claims gets a worker "unprepare".
+ * Prepares a ResourceClaim before the first of its pods on this node starts, and unprepares it after the last.
+ * Thread-safe; methods block. Each deleted pod that still has claims gets a worker "unprepare".
  */
 public final class Devices implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Devices.class);
@@ -39,13 +39,13 @@ public final class Devices implements AutoCloseable {
   private final KeyedLocks<String> locks = new KeyedLocks<>();
   /** Held while a claim is added, so that two claims cannot take the same device. */
   private final Object admission = new Object();
-  /** The claims that this process has had prepared. What was prepared before may be lost, as after a reboot. */
+  /** The claims prepared since this process started. Earlier preparations may be lost, as after a reboot. */
   private final Set<String> confirmed = ConcurrentHashMap.newKeySet();
   private final Set<String> formerPods;
-  /** By uid, the pods that no longer exist and still have claims. */
+  /** The workers of deleted pods that still have claims, by pod UID. */
   private final Map<String, Worker> releases = new ConcurrentHashMap<>();
 
-  /** @param directory of the checkpoint; created with the first claim */
+  /** @param directory the checkpoint's directory, which is created with the first claim */
   public Devices(Path directory, ApiClient client, Drivers drivers) throws IOException {
     this.lookup = new ClaimLookup(client);
     this.drivers = drivers;
@@ -71,7 +71,7 @@ public final class Devices implements AutoCloseable {
 
   private void prepare(PreparedClaim wanted, String podUid, String entry) throws DeviceFailure {
     boolean ready = confirmed.contains(wanted.uid());
-    // Before anything is recorded: a pod that waits for a missing driver must not need that driver to be deleted.
+    // Check before recording anything: a pod that waits for a missing driver must not need that driver to be deleted.
     for (var driver : ready ? List.<String>of() : wanted.drivers()) {
       drivers.require(driver);
     }
@@ -87,8 +87,8 @@ public final class Devices implements AutoCloseable {
   }
 
   /**
-   * Records the claim before a driver hears of it. The cluster frees a device when its pod has terminated, which may
-   * be before the device is unprepared, so the next claim may have to wait.
+   * Records the claim before any driver is called. The cluster frees a device when its pod has terminated, which may be
+   * before the device is unprepared, so the next claim may have to wait.
    */
   private PreparedClaim admit(PreparedClaim wanted, String podUid, String entry) throws DeviceFailure {
     synchronized (admission) {
@@ -106,7 +106,7 @@ public final class Devices implements AutoCloseable {
     }
   }
 
-  /** The CDI devices of a container. If the pod's claims are prepared, this needs neither the API nor a driver. */
+  /** Returns a container's CDI devices. Needs neither the API nor a driver if the pod's claims are prepared. */
   public List<String> cdiNames(Pod pod, Container container) throws DeviceFailure, InterruptedException {
     if (uses(pod, container).keySet().stream().anyMatch(entry -> prepared(pod, entry).isEmpty())) {
       prepare(pod);
@@ -115,7 +115,7 @@ public final class Devices implements AutoCloseable {
         .flatMap(device -> device.cdiNames().stream()).distinct().toList();
   }
 
-  /** The prepared claims of a container, each with only the devices that the container gets. Does not block. */
+  /** Returns a container's prepared claims, each with only the container's devices. Does not block. */
   public List<PreparedClaim> preparedFor(Pod pod, Container container) {
     var claims = new ArrayList<PreparedClaim>();
     uses(pod, container).forEach((entry, requests) -> prepared(pod, entry).ifPresent(claim -> claims.add(claim.prepared(
@@ -123,7 +123,7 @@ public final class Devices implements AutoCloseable {
     return claims;
   }
 
-  /** The requests that a container names, by the name of their claim in the pod. */
+  /** Returns the requests that a container names, by the name of their claim in the pod. */
   private static Map<String, List<String>> uses(Pod pod, Container container) {
     var uses = new LinkedHashMap<String, List<String>>();
     for (var use : container.resources().claims()) {
@@ -146,7 +146,7 @@ public final class Devices implements AutoCloseable {
     return checkpoint.all().filter(claim -> claim.pods().containsKey(podUid)).toList();
   }
 
-  /** For a pod whose containers have stopped for good. A claim that fails does not hold up the others. */
+  /** Releases the claims of a terminated pod. A claim that fails does not hold up the others. */
   public void release(String podUid) throws DeviceFailure, InterruptedException {
     var failures = new ArrayList<String>();
     for (var claim : claimsOf(podUid)) {
@@ -181,7 +181,7 @@ public final class Devices implements AutoCloseable {
     checkpoint.remove(claim);
   }
 
-  /** For a pod that no longer exists: returns at once, and retries in the background until the drivers succeed. */
+  /** Releases the claims of a deleted pod in the background, retrying until the drivers succeed. */
   public void releaseEventually(String podUid) {
     if (!claimsOf(podUid).isEmpty()) {
       releases.computeIfAbsent(podUid,

@@ -17,19 +17,19 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** The registered drivers of a node, and the calls to them. */
+/** Tracks a node's registered DRA drivers, and calls them. Thread-safe. */
 public final class Drivers implements PluginHandler, AutoCloseable {
   /** The type with which drivers register. */
   public static final String PLUGIN_TYPE = "DRAPlugin";
 
-  /** In the order of preference. */
+  /** The supported API versions, in order of preference. */
   private static final List<String> SERVICES = List.of("v1.DRAPlugin", "v1beta1.DRAPlugin");
   private static final String PACKAGE = "k8s.io.kubelet.pkg.apis.dra.";
-  /** The same as kubelet's. */
+  /** The timeout of a call, as in kubelet. */
   private static final Duration CALL_MAX = Duration.ofSeconds(45);
   private static final int RESPONSE_BYTES_MAX = 4 << 20;
 
-  /** The newest last. A driver has two instances while it is updated. */
+  /** The registered instances, the newest last. A driver has two during an upgrade. */
   private final List<Plugin> registered = new CopyOnWriteArrayList<>();
   private final SliceCleanup cleanup;
 

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 /**
  * A claim that drivers have prepared on this node, or may have. It is also the format of the checkpoint.
  *
- * @param pods by the uid of each pod that uses the claim, the names that it has in that pod
+ * @param pods the claim's names in each pod that uses it, by pod UID
  * @param complete whether every driver has prepared it, and none was asked to unprepare it since
  */
 public record PreparedClaim(
@@ -23,9 +23,9 @@ public record PreparedClaim(
   public record Allocated(String driver, String pool, String device, boolean exclusive) {}
 
   /**
-   * The checkpoints of earlier releases lack the last four components, which are then empty.
+   * A prepared device. Checkpoints of earlier releases lack the last four components, which are then empty.
    *
-   * @param requests those that the device was allocated for; empty for all
+   * @param requests the requests that the device was allocated for; empty for all
    */
   public record Device(
       List<String> requests, List<String> cdiNames, String driver, String pool, String name, String shareId) {

@@ -22,8 +22,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Deletes the ResourceSlices of this node whose driver has vanished, so that no more pods are scheduled for them. Any
- * thread. Each such driver gets a worker "slice cleanup", which ends when the slices are deleted.
+ * Deletes the ResourceSlices of this node whose driver has vanished, so that no more pods are scheduled for them.
+ * Thread-safe. Each such driver gets a worker "slice cleanup", which ends when the slices are deleted.
  */
 final class SliceCleanup implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(SliceCleanup.class);
@@ -34,7 +34,7 @@ final class SliceCleanup implements AutoCloseable {
   private final String node;
   private final Duration grace;
   private final Predicate<String> isRegistered;
-  /** By driver. Guarded by this. */
+  /** The cleanup workers, by driver. Guarded by this. */
   private final Map<String, Worker> pending = new HashMap<>();
   private boolean closed;
 
@@ -78,7 +78,7 @@ final class SliceCleanup implements AutoCloseable {
       return true;
     } catch (Refusal | Unreachable failed) {
       LOG.debug("Failed to delete the ResourceSlices of this node: {}", failed.getMessage());
-      // Servers of releases without slices respond so.
+      // A server of a release without ResourceSlices responds with one of these reasons.
       return failed instanceof Refusal refusal && Set.of(Reason.NOT_FOUND, Reason.FORBIDDEN).contains(refusal.reason());
     }
   }

@@ -41,7 +41,7 @@ public final class EvictionFlags {
       description = "How long a pressure condition remains after the shortage is over (default: ${DEFAULT-VALUE}).")
   private String transition = "5m";
 
-  /** Throws a {@link UserError} that begins with the wrong flag. */
+  /** Parses the flags. Throws a {@link UserError} whose message begins with the invalid flag. */
   public EvictionPolicy policy() {
     var graces = bySignal("--eviction-soft-grace-period", softGrace, EvictionFlags::time,
         "a duration such as 1m30s");

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  */
 public record EvictionPolicy(List<Threshold> hard, List<Threshold> soft, Map<Resource, Duration> softGrace,
     Map<Resource, Amount> reclaim, int podGraceMaxSeconds, Duration transition) {
-  /** Hard thresholds first, each with its grace period and minimum reclaim. */
+  /** Returns all thresholds, hard ones first, each with its grace period and minimum reclaim. */
   List<Threshold> thresholds() {
     return Stream.concat(hard.stream().map(threshold -> complete(threshold, Duration.ZERO)),
         soft.stream().map(threshold -> complete(threshold, requireNonNull(softGrace.get(threshold.resource())))))
@@ -32,7 +32,7 @@ public record EvictionPolicy(List<Threshold> hard, List<Threshold> soft, Map<Res
     return new Threshold(resource, threshold.minimum(), grace, reclaim.getOrDefault(resource, Amount.ZERO));
   }
 
-  /** The most time that a pod gets to stop when it is evicted because of the threshold. */
+  /** Returns the longest grace period of a pod that is evicted because of the threshold. */
   Duration podGraceMax(Threshold threshold) {
     return !threshold.isSoft() ? Duration.ZERO
         : Duration.ofSeconds(podGraceMaxSeconds < 0 ? Integer.MAX_VALUE : podGraceMaxSeconds);

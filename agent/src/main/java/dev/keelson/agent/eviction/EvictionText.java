@@ -6,7 +6,7 @@ import dev.keelson.orchestrator.pod.PodAmounts;
 import dev.keelson.orchestrator.value.Quantity;
 import java.math.BigDecimal;
 
-/** The message of an eviction, as kubelet writes it. */
+/** Builds the message of an eviction, as kubelet writes it. */
 final class EvictionText {
   private EvictionText() {}
 

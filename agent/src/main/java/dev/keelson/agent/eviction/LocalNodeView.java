@@ -26,7 +26,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The node that this program runs on.
+ * Reads the resource usage of the local node and its pods for the {@link Evictor}.
  *
  * @param running the node's pods that have not terminated, with their status
  */
@@ -89,7 +89,7 @@ public record LocalNodeView(Gauge gauge, PodCgroups cgroups, DiskUsage disk, Gar
     return new Consumption(cgroups.usage(pod).map(amount::applyAsLong).orElse(0L), byContainer);
   }
 
-  /** Without the runtime's name: {@code containerd://0a1b…}. */
+  /** Returns the ID without the prefix, such as {@code containerd://}. */
   private static String id(ContainerStatus status) {
     var id = status.containerID();
     return id.substring(id.lastIndexOf('/') + 1);

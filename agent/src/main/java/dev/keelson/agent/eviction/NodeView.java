@@ -10,22 +10,22 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** What an {@link Evictor} needs to know about its node. Calls come from one thread, and may block. */
+/** What an {@link Evictor} needs to know about its node. Only the evictor's worker calls it; calls may block. */
 interface NodeView {
   Map<Resource, Capacity> capacities() throws IOException;
 
-  /** The pods that have not terminated. */
+  /** Returns the pods that have not terminated. */
   Collection<Pod> pods();
 
-  /** The usage of each pod. Expensive: called only when a pod must be evicted. */
+  /** Returns the usage of each pod. Expensive: called only when a pod must be evicted. */
   List<Victim> victims(Resource resource);
 
   /** Frees disk space without stopping any pod. */
   void reclaimDisk();
 
-  /** The disk usage of each pod, in the same order. */
+  /** Returns the disk usage of each pod, in the same order. */
   List<PodDiskUsage> written(List<Pod> pods);
 
-  /** The eviction message if a volume of the pod exceeds its size limit. */
+  /** Returns the eviction message if a volume of the pod exceeds its size limit. */
   Optional<String> volumeExcess(Pod pod) throws IOException;
 }

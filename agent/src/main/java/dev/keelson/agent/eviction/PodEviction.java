@@ -23,14 +23,11 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Checks the node regularly, and decides which pods to evict. Used by one thread at a time. */
+/** Decides which pods to evict at each check of the node. Only the worker of {@link Evictor} runs the checks. */
 final class PodEviction {
   private static final Logger LOG = LoggerFactory.getLogger(PodEviction.class);
 
-  /**
-   * For that long no other pod is evicted for a shortage: the last one may not have ended yet, and still uses its
-   * resources (the same as in kubelet).
-   */
+  /** How long an evicted pod gets to free its resources before another is evicted; the same as in kubelet. */
   static final Duration CLEARING = Duration.ofSeconds(30);
 
   private static final int DEFAULT_GRACE_SECONDS = 30;
@@ -46,7 +43,7 @@ final class PodEviction {
   private final Consumer<String> reclaiming;
   private final Counts evicted = new Counts("kubelet_evictions", "Evicted pods, by signal.", "eviction_signal");
 
-  /** Pods that were evicted and have not ended, by uid. */
+  /** Pods that were evicted and have not terminated yet, by UID. */
   private final Map<String, Leaving> leaving = new HashMap<>();
 
   /** A pod to evict, with the message for its status, and the most time that it gets to stop. */
@@ -56,7 +53,7 @@ final class PodEviction {
     }
   }
 
-  /** @param until how long the pod is waited for */
+  /** @param until when to stop waiting for the pod */
   private record Leaving(Instant until, boolean graceful) {}
 
   /** @param reclaiming is called with the name of a resource before each attempt to free some of it */
@@ -70,12 +67,12 @@ final class PodEviction {
         .forEach(evicted::of);
   }
 
-  /** Any thread. */
+  /** Thread-safe. */
   List<Family> metrics() {
     return List.of(evicted.family());
   }
 
-  /** All pods that exceed their own limits, or one pod if the node is short of a resource. */
+  /** Returns all pods that exceed their own limits, or one pod if the node is short of a resource. */
   List<Eviction> look(Instant now) throws IOException {
     var crossed = pressureTracker.note(nodeView.capacities(), now);
     var pods = nodeView.pods();

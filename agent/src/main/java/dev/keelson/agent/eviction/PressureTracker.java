@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Tracks which resources the node is short of, and since when. Used by one thread at a time. */
+/** Tracks which resources the node is short of, and since when. Only the worker of {@link Evictor} calls it. */
 final class PressureTracker {
   private final Duration transition;
   private final List<Threshold> thresholds;
@@ -29,7 +29,7 @@ final class PressureTracker {
     this.thresholds = policy.thresholds().stream().sorted(Comparator.comparing(Threshold::resource)).toList();
   }
 
-  /** Takes in how things are, and gives those thresholds that have been met for too long. */
+  /** Records the current capacities, and returns the thresholds that have been crossed beyond their grace period. */
   List<Threshold> note(Map<Resource, Capacity> capacities, Instant now) {
     var wasDue = due;
     due = new ArrayList<>();

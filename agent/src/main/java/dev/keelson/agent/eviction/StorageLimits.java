@@ -8,16 +8,13 @@ import dev.keelson.orchestrator.value.Quantity;
 import java.util.Map;
 import java.util.Optional;
 
-/**
- * Checks whether a pod has written more than its limits allow. The kernel does not enforce them, so such a pod is
- * evicted.
- */
+/** Checks a pod's ephemeral storage limits, which eviction enforces because the kernel does not. */
 final class StorageLimits {
   private static final String STORAGE = "ephemeral-storage";
 
   private StorageLimits() {}
 
-  /** Whether files must be counted at all. */
+  /** Whether the pod has any storage limit, so that its files must be counted. */
   static boolean concern(Pod pod) {
     if (PodAmounts.limits(pod.spec()).isPositive(STORAGE)) {
       return true;
@@ -30,7 +27,7 @@ final class StorageLimits {
     return false;
   }
 
-  /** Kubelet's eviction message; empty if the pod is within its limits. */
+  /** Returns kubelet's eviction message; empty if the pod is within its limits. */
   static Optional<String> excess(Pod pod, PodDiskUsage diskUsage) {
     var limit = PodAmounts.limits(pod.spec()).get(STORAGE);
     if (exceedsTotal(pod, diskUsage)) {

@@ -59,13 +59,13 @@ public record Threshold(Resource resource, Amount minimum, Duration grace, Amoun
     return grace.isPositive();
   }
 
-  /** How much of a resource must stay free; zero if it has no threshold. */
+  /** Returns how much of a resource must stay free; zero if it has no threshold. */
   public static Quantity least(List<Threshold> thresholds, Resource resource, long capacity) {
     return thresholds.stream().filter(threshold -> threshold.resource() == resource)
         .map(threshold -> threshold.least(capacity)).max(Comparator.naturalOrder()).orElse(Quantity.ZERO);
   }
 
-  /** The amount that must stay available, given the total capacity. */
+  /** Returns the amount that must stay available, given the total capacity. */
   Quantity least(long capacity) {
     return minimum.of(capacity);
   }

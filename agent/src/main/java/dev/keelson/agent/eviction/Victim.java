@@ -10,10 +10,7 @@ import java.util.Optional;
 
 /** A candidate for eviction, with the criteria for choosing. */
 record Victim(Pod pod, Consumption consumption) {
-  /**
-   * Chooses the pod to evict: first those that exceed their requests, then by priority, then by how much they exceed
-   * them.
-   */
+  /** Chooses the pod to evict: first those above their requests, then by priority, then by the size of the excess. */
   static Optional<Victim> first(List<Victim> victims, Resource resource) {
     return victims.stream().filter(victim -> !PodPriority.isCritical(victim.pod())).min(
         Comparator.comparing((Victim victim) -> victim.excess(resource) <= 0)
@@ -30,7 +27,7 @@ record Victim(Pod pod, Consumption consumption) {
     return PodAmounts.requests(pod.spec()).get(name(resource)).value();
   }
 
-  /** The resource's name in pod specs and messages. */
+  /** Returns the resource's name in pod specs and messages. */
   static String name(Resource resource) {
     return switch (resource) {
       case MEMORY -> "memory";

@@ -1,8 +1,8 @@
 /**
  * Decides which pods a node evicts when resources run short, or when a pod exceeds its storage limits.
  *
- * <p>Enter at {@link dev.keelson.agent.eviction.Evictor}. Decisions are functions of values; the evictor's worker owns
- * the state that is kept between two checks.
+ * <p>Start reading at {@link dev.keelson.agent.eviction.Evictor}. Decisions are functions of values; the evictor's
+ * worker owns the state that is kept between two checks.
  *
  * <p>Must not know: the API's client, how containers are stopped.
  */

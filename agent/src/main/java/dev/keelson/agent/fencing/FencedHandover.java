@@ -27,7 +27,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Deletes the fenced pods that a shutdown has stopped, so that their owners replace them before the lease expires. The
  * deletion is graceful: the node unmounts the volumes before it removes the pod, and fencing completes the deletion if
- * the machine goes off first. Any thread.
+ * the machine goes off first. Thread-safe.
  */
 public final class FencedHandover {
   private static final Logger LOG = LoggerFactory.getLogger(FencedHandover.class);
@@ -35,10 +35,10 @@ public final class FencedHandover {
   private final ApiClient client;
   private final EventRecorder events;
   private final Supplier<Collection<Node>> nodes;
-  /** By claim. Only {@link #release} reads them from the API, so that {@link #moves} never blocks. */
+  /** The volumes by claim. Only {@link #release} reads them from the API, so that {@link #moves} never blocks. */
   private final Map<ObjectKey, Optional<PersistentVolume>> volumes = new ConcurrentHashMap<>();
 
-  /** @param nodes all of the cluster */
+  /** @param nodes all nodes of the cluster */
   public FencedHandover(ApiClient client, EventRecorder events, Supplier<Collection<Node>> nodes) {
     this.client = client;
     this.events = events;
@@ -54,7 +54,7 @@ public final class FencedHandover {
   /**
    * Deletes the pod if it is to move, and its replacement would avoid this node. Blocks; the caller retries.
    *
-   * @param stopped has no process, and gets none from this agent
+   * @param stopped a pod that has no process, and that this agent will not start again
    */
   public void release(Pod stopped) {
     if (stopped.isDeleting() || !moves(stopped)) {

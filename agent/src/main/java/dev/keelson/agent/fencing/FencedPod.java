@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What the next agent needs to keep a pod running, or to start a guard for it, before it has read any pod. */
+/** The record on disk with which the next agent keeps a fenced pod running, or guards it, before reading the API. */
 record FencedPod(String uid, ObjectKey key, Path cgroup) {
   private static final String SUFFIX = ".pod";
 

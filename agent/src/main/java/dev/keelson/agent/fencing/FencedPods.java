@@ -31,8 +31,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Lets a fenced pod start only when the node has claimed it under its lease, and the guard covers it. Any thread: all
- * changing state is in {@link GuardedPods}, which only the worker "fencing guard" touches, and in {@link LeaseHolder}.
+ * Lets a fenced pod start only when the node has claimed it under its lease, and the guard covers it. Thread-safe: all
+ * mutable state is in {@link GuardedPods}, which only the worker "fencing guard" touches, and in {@link LeaseHolder}.
  */
 public final class FencedPods implements PodFence, LeaseWriter, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(FencedPods.class);
@@ -85,7 +85,7 @@ public final class FencedPods implements PodFence, LeaseWriter, AutoCloseable {
     });
   }
 
-  /** Covers those of the node's pods that an agent without fencing has started, which restarts them once. */
+  /** Guards the fenced pods that an agent without fencing has started. This restarts them once. */
   public void adopt(List<Pod> all, Function<Pod, Path> cgroups) throws IOException {
     var running = all.stream().filter(Fencing::isRequested).map(pod -> fenced(pod, cgroups.apply(pod)))
         .filter(pod -> Files.exists(pod.cgroup())).toList();
@@ -130,7 +130,7 @@ public final class FencedPods implements PodFence, LeaseWriter, AutoCloseable {
     guardWorker.post(() -> guarded.release(uid));
   }
 
-  /** The guard's process keeps running. */
+  /** Stops the worker. The guard's process keeps running. */
   @Override
   public void close() {
     guardWorker.cancel();
@@ -151,7 +151,7 @@ public final class FencedPods implements PodFence, LeaseWriter, AutoCloseable {
     }
   }
 
-  /** Sends requests only after a start of the agent, or a gap in the lease. */
+  /** Claims all pods. Sends requests only after a start of the agent, or a gap in the lease. */
   private void claimAll() {
     guarded.status().pods().forEach(pod -> claim(pod)
         .ifPresent(cause -> LOG.debug("Failed to claim fenced pod {}; will retry: {}", pod.key(), cause)));

@@ -4,15 +4,16 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
 
-/** Kills the processes in cgroups at their deadlines. Used by one thread at a time. */
+/** Kills the processes in cgroups at their deadlines. The worker "fencing guard" calls it. */
 public interface Guard {
-  /** Whether this installation has a guard at all. Any thread. */
+  /** Whether this installation has a guard at all. Thread-safe. */
   boolean isInstalled();
 
   /**
    * Replaces all cgroups, and returns when the guard has confirmed them.
    *
-   * @param deadlines in nanoseconds since boot; a cgroup keeps a later deadline that it already has
+   * @param deadlines the deadline of each cgroup, in nanoseconds since boot; a cgroup keeps a later deadline that it
+   *     already has
    * @return whether the guard had to be started
    */
   boolean cover(Map<Path, Long> deadlines) throws IOException;

@@ -28,7 +28,10 @@ import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The client of {@code keelson-guard}, whose source describes the protocol. Starts a guard if none is running. */
+/**
+ * The client of {@code keelson-guard}, whose source describes the protocol. Starts a guard if none is running. Only the
+ * worker "fencing guard" calls {@link #cover}.
+ */
 public final class GuardProcess implements Guard {
   private static final Logger LOG = LoggerFactory.getLogger(GuardProcess.class);
 
@@ -45,7 +48,7 @@ public final class GuardProcess implements Guard {
   private final Optional<WatchdogDevice> watchdog;
   private final Set<String> logged = new HashSet<>();
 
-  /** The directory is for the socket. */
+  /** @param directory where the guard's socket is created */
   public GuardProcess(Path program, Path directory, Optional<WatchdogDevice> watchdog) {
     this.program = program;
     this.installed = SearchPath.find(program.toAbsolutePath().toString(), "").isPresent();
@@ -53,7 +56,7 @@ public final class GuardProcess implements Guard {
     this.watchdog = watchdog;
   }
 
-  /** Has a guard kill its pods, stop its watchdog and exit. Sends no SIGKILL, which would reset the machine. */
+  /** Sends SIGTERM, on which a guard kills its pods, stops its watchdog and exits. SIGKILL would reset the machine. */
   public static void terminate(Path directory) {
     find(directory).forEach(ProcessHandle::destroy);
   }
@@ -141,7 +144,7 @@ public final class GuardProcess implements Guard {
         watchdog.map(device -> "with " + device.path()).orElse("without watchdog"));
   }
 
-  /** Ends a blocked call by closing what it waits for. */
+  /** Aborts a blocked call by closing {@code blocked}, unless the result is completed within the limit. */
   private static CompletableFuture<Boolean> unlessFinished(Duration limit, Closeable blocked) {
     var finished = new CompletableFuture<Boolean>().completeOnTimeout(false, limit.toMillis(), TimeUnit.MILLISECONDS);
     var _ = finished.thenAccept(inTime -> {

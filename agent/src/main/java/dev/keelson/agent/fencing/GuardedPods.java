@@ -33,7 +33,7 @@ final class GuardedPods {
   private final Node node;
   private final LongSupplier bootNanos;
 
-  /** By uid. */
+  /** The fenced pods by UID. */
   private final Map<String, FencedPod> pods = new HashMap<>();
   /** The uids of the pods that may still get a cgroup. */
   private final Set<String> wanted = new HashSet<>();
@@ -47,7 +47,7 @@ final class GuardedPods {
   private volatile Status status = new Status(List.of(), false);
 
   /**
-   * What other threads need to know.
+   * A snapshot for other threads.
    *
    * @param enforced whether the node may promise the servers that it stops all its fenced pods in time
    */
@@ -113,7 +113,7 @@ final class GuardedPods {
     }
   }
 
-  /** Zero if the pod is not claimed. */
+  /** Returns zero if the pod is not claimed. */
   private long deadline(FencedPod pod) {
     return holder.deadline(pod.uid()).orElse(0);
   }

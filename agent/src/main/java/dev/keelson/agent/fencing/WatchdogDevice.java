@@ -21,7 +21,7 @@ public record WatchdogDevice(Path path, boolean required) {
   private static final List<String> CONTAINER_MARKS =
       List.of(".dockerenv", "run/.containerenv", "run/systemd/container", "run/keelson-local-node");
 
-  /** The device for a value of {@code --fencing-watchdog}. Opens none, because that would start its timer. */
+  /** Returns the device for a value of {@code --fencing-watchdog}, without opening it, which would start its timer. */
   public static Optional<WatchdogDevice> choose(String setting, Path root) throws IOException {
     if (setting.equals(NONE)) {
       return Optional.empty();

@@ -22,7 +22,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
-/** A gRPC server for connections that were accepted elsewhere. */
+/** A gRPC server for connections that were accepted elsewhere. Only the worker of {@link UnixServer} calls it. */
 final class ServerConnections implements AutoCloseable {
   private static final SocketAddress UNNAMED = UnixDomainSocketAddress.of("");
   private static final int CONNECTIONS_MAX = 256;

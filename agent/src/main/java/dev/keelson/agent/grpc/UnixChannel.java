@@ -20,9 +20,9 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeUnit;
 
-/** A gRPC channel to a Unix socket. It connects at the first call, and again when the connection was lost. */
+/** A gRPC channel to a Unix socket. It connects at the first call, and again after a lost connection. Thread-safe. */
 public final class UnixChannel implements AutoCloseable {
-  /** gRPC takes a timeout of 30 days or more for none. */
+  /** gRPC treats an idle timeout of 30 days or more as disabled. */
   private static final int IDLE_DAYS = 30;
 
   private final EventLoopGroup loop = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
@@ -32,7 +32,7 @@ public final class UnixChannel implements AutoCloseable {
   public UnixChannel(Path socket, int responseBytesMax) {
     this.channel = NettyChannelBuilder.forAddress(UnixDomainSocketAddress.of(socket))
         .channelFactory(NioDomainSocketChannel::new)
-        // gRPC sets this for every connection; sockets of one machine do not know it, and Netty would say so each time.
+        // gRPC sets this by default. Unix sockets do not support it, and Netty would warn on each connection.
         .withOption(ChannelOption.SO_KEEPALIVE, null)
         .eventLoopGroup(loop)
         .executor(callbacks)
@@ -57,7 +57,7 @@ public final class UnixChannel implements AutoCloseable {
     return CallOptions.DEFAULT.withDeadlineAfter(limit.toMillis(), TimeUnit.MILLISECONDS);
   }
 
-  /** The responses of a call without a deadline. The iterator blocks, and throws like {@link #call}. */
+  /** Returns the responses of a call without a deadline. The iterator blocks, and throws like {@link #call}. */
   public <Q, A> Iterator<A> stream(MethodDescriptor<Q, A> method, Q request) {
     return ClientCalls.blockingServerStreamingCall(channel, method, CallOptions.DEFAULT, request);
   }
@@ -73,7 +73,7 @@ public final class UnixChannel implements AutoCloseable {
   public void close() {
     channel.shutdownNow();
     callbacks.shutdown();
-    // Its thread ends by itself.
+    // The event loop's thread exits by itself.
     var _ = loop.shutdownGracefully(0, 0, TimeUnit.SECONDS);
   }
 }

@@ -34,7 +34,7 @@ public final class UnixServer implements AutoCloseable {
       .build(this::listen);
   private boolean failureReported;
 
-  /** What a server offers. */
+  /** The gRPC services of a server. */
   public interface Services {
     /** Called when the first client connects. The methods may block. */
     List<ServerServiceDefinition> definitions();
@@ -97,7 +97,7 @@ public final class UnixServer implements AutoCloseable {
     }
   }
 
-  /** The socket's file stays, as after a crash; the next server replaces it. */
+  /** Stops the server. The socket file stays, as after a crash; the next server replaces it. */
   @Override
   public void close() {
     worker.close();

@@ -5,13 +5,13 @@ import java.util.Optional;
 
 /**
  * Allocates the pod addresses of a node from an IPv4 network, one after another, so that a released address is not
- * reused immediately. Owned by the loop.
+ * reused immediately. Only the pod loop calls it.
  */
 final class AddressPool {
   /** The network's own address and the bridge's. */
   private static final int RESERVED = 2;
 
-  /** A longer prefix has not enough addresses for two pods; a shorter one has more than any node needs. */
+  /** Fewer host bits leave no address for a pod; no node needs more than the maximum. */
   private static final int HOST_BITS_MIN = 2;
   private static final int HOST_BITS_MAX = 16;
 
@@ -25,7 +25,7 @@ final class AddressPool {
     this.size = 1 << hostBits;
   }
 
-  /** Of {@code 10.244.3.0/24}; empty for what is no such network. */
+  /** Parses a CIDR such as {@code 10.244.3.0/24}; empty if it is not a usable IPv4 network. */
   static Optional<AddressPool> of(String cidr) {
     var parts = cidr.split("[./]", -1);
     if (parts.length != 5 || !cidr.matches("[0-9./]+")) {
@@ -40,7 +40,7 @@ final class AddressPool {
         : Optional.of(new AddressPool(network, Math.min(bits, HOST_BITS_MAX)));
   }
 
-  /** The next free one; empty when there is none. */
+  /** Allocates the next free address; empty if there is none. */
   Optional<String> take() {
     int free = taken.nextClearBit(Math.max(cursor + 1, RESERVED));
     if (free >= size - 1) {
@@ -54,7 +54,7 @@ final class AddressPool {
     return Optional.of(text(network + free));
   }
 
-  /** Takes an address that is in use already. */
+  /** Marks an address as already in use. */
   void mark(String address) {
     offset(address).ifPresent(taken::set);
   }

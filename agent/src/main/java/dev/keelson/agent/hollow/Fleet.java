@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.random.RandomGenerator;
 
-/** The simulated nodes and their pods. Owned by the loop. */
+/** The simulated nodes and their pods. Only the pod loop calls it. */
 final class Fleet {
   private final Map<String, HollowNode> nodes = new HashMap<>();
   private final PodLifecycle<HollowPod> pods;
@@ -25,18 +25,17 @@ final class Fleet {
         timers, signals -> new HollowRuntime(this.nodes, stored, timers, latency, random, signals), outbox);
   }
 
-  /** Called by an informer. */
   void podChanged(Optional<Pod> before, Optional<Pod> after) {
     pods.podChanged(before, after);
   }
 
-  /** Called by an informer: a node may have got its pod network. */
+  /** Applies the node's podCIDR, once it is assigned. */
   void nodeChanged(Optional<Node> after) {
     after.ifPresent(node -> Optional.ofNullable(nodes.get(node.name()))
         .ifPresent(ours -> ours.network(node.spec().podCIDR())));
   }
 
-  /** The informer has delivered all pods. */
+  /** Called when the informer has delivered all pods. */
   void complete() {
     pods.complete();
   }

@@ -16,8 +16,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The keys of all ConfigMaps and Secrets of the cluster. One watch of each serves thousands of nodes. Values are
- * dropped immediately, because they may be large and are not needed.
+ * Caches the keys of all ConfigMaps and Secrets of the cluster. One watch of each serves thousands of nodes. Values are
+ * dropped immediately, because they may be large and are not needed. Thread-safe.
  */
 final class FollowedKeys implements StoredKeys, AutoCloseable {
   private final TypedInformer<ConfigMap> configMaps;
@@ -31,7 +31,7 @@ final class FollowedKeys implements StoredKeys, AutoCloseable {
     secrets = TypedInformer.start(client, Secret.TYPE, Selection.ALL, random, secret -> dropValues(secret.data()));
   }
 
-  /** Returns when all that there are is known. */
+  /** Starts the informers, and waits until they have synced. */
   static FollowedKeys start(ApiClient client, RandomGenerator random) {
     var keys = new FollowedKeys(client, random);
     keys.configMaps.synced().join();

@@ -22,12 +22,12 @@ import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 
-/** Creates and connects everything that hollow nodes need. */
+/** Starts and stops a simulation of hollow nodes. Used by the thread that starts it. */
 public final class HollowCluster implements AutoCloseable {
-  /** Nodes of ours have this label, so that one watch brings just them. */
+  /** The label of all hollow nodes, so that one watch can select them. */
   static final String LABEL = "hollow.keelson.dev/node";
 
-  /** Pods that have a node; whose it is, the fleet knows. */
+  /** Selects all scheduled pods; the fleet ignores those of other nodes. */
   private static final Selection ASSIGNED = Selection.ofFields("spec.nodeName!=");
 
   private static final int NODES_PER_OCTET = 256;
@@ -39,7 +39,7 @@ public final class HollowCluster implements AutoCloseable {
   /**
    * Registers the nodes and runs the pods that are on them; returns when all are registered.
    *
-   * @param random safe for several threads
+   * @param random a thread-safe generator
    * @param fault is called after an error that ends the simulation
    */
   public static HollowCluster start(ApiClient client, HollowSettings settings, InstantSource clock,
@@ -81,7 +81,7 @@ public final class HollowCluster implements AutoCloseable {
     return new NodeInfo(name, List.of(address), settings.capacity(), Map.of(LABEL, "true"), HollowSettings.MACHINE);
   }
 
-  /** Beyond what services and podCIDRs usually have. */
+  /** Returns a node's fallback pod network, outside the usual service and pod CIDRs. */
   private static String ownNetwork(int index) {
     return "10." + (128 + index / NODES_PER_OCTET) + "." + index % NODES_PER_OCTET + ".0/24";
   }
@@ -91,7 +91,7 @@ public final class HollowCluster implements AutoCloseable {
     return part;
   }
 
-  /** Ends the simulation; the nodes stay registered, and are held for dead after a while. */
+  /** Stops the simulation. The nodes stay registered, and become NotReady after a while. */
   @Override
   public void close() {
     for (var part : parts) {

@@ -10,7 +10,7 @@ import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
 
-/** The state of a simulated node: its pods, their addresses, and images. Owned by the loop. */
+/** The state of a simulated node: its pods, their addresses, and images. Only the pod loop calls it. */
 final class HollowNode {
   private final NodeInfo info;
   private final EventRecorder events;
@@ -23,12 +23,7 @@ final class HollowNode {
   private String network;
   private AddressPool addresses;
 
-  /**
-   * A node without a pod network.
-   *
-   * @param ownNetwork what it uses instead
-   * @param events for recording its events
-   */
+  /** @param ownNetwork the pod network to use until the node has a podCIDR */
   HollowNode(NodeInfo info, String ownNetwork, EventRecorder events) {
     this.info = info;
     this.events = events;
@@ -49,7 +44,7 @@ final class HollowNode {
     return info.addresses().getFirst();
   }
 
-  /** The cluster has given it a network. Pods keep what they have. */
+  /** Switches to the podCIDR that the cluster has assigned. Existing pods keep their addresses. */
   void network(String cidr) {
     if (!cidr.equals(network)) {
       AddressPool.of(cidr).ifPresent(pool -> {

@@ -6,23 +6,23 @@ import dev.keelson.orchestrator.types.core.v1.Pod;
 import java.util.HashMap;
 import java.util.Map;
 
-/** A pod on its simulated node. Owned by the loop. */
+/** A pod on its simulated node. Only the pod loop uses it. */
 final class HollowPod extends TrackedPod {
   final HollowNode node;
 
-  /** How often each container was begun: what a timer of an earlier attempt has to say is of no interest. */
+  /** The number of starts of each container, by which timers of earlier attempts are ignored. */
   final Map<String, Integer> attempts = new HashMap<>();
 
-  /** Taken from the node's for this pod; empty while there is none. */
+  /** The pod's address from the node's pool; empty while it has none. */
   String address = "";
 
-  /** What the annotation for readiness said last; empty for nothing. */
+  /** The last value of the annotation {@code ready}; empty if it is absent. */
   String ready;
 
   /** Whether an event for a missing reference has been recorded. */
   boolean saidWhatIsMissing;
 
-  /** The API has the pod no more. */
+  /** Whether the pod has been deleted from the API. */
   boolean isGone;
 
   HollowPod(HollowNode node, Pod pod, PodRun run) {
@@ -31,7 +31,7 @@ final class HollowPod extends TrackedPod {
     this.ready = desired("ready");
   }
 
-  /** The value of the pod's annotation {@code hollow.keelson.dev/NAME}; empty if it is absent. */
+  /** Returns the value of the pod's annotation {@code hollow.keelson.dev/NAME}; empty if it is absent. */
   String desired(String name) {
     return pod().annotation("hollow.keelson.dev/" + name);
   }

@@ -26,15 +26,15 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
-/** Simulates containers: each action is answered by signals after a delay. Owned by the loop. */
+/** Simulates containers by responding to each action with signals after a delay. Only the pod loop calls it. */
 final class HollowRuntime implements PodRuntime<HollowPod> {
-  /** As kubelet asks again for a sandbox that could not be made. */
+  /** The delay before a failed sandbox creation is retried, as in kubelet. */
   private static final Duration SANDBOX_RETRY = Duration.ofSeconds(10);
 
-  /** Of every image. */
+  /** The reported size of every image. */
   private static final long IMAGE_BYTES = 50_000_000;
 
-  /** 128 and SIGTERM's number. */
+  /** The exit code after SIGTERM: 128 + 15. */
   private static final int TERMINATED = 143;
 
   /** An object that was created just before the pod may appear in the watch just after it. */
@@ -72,7 +72,7 @@ final class HollowRuntime implements PodRuntime<HollowPod> {
     return List.of(pod.node.address());
   }
 
-  /** Its containers run on, as if this process had always been there. */
+  /** Continues the pod's containers as if this process had started them. */
   @Override
   public void adopt(HollowPod pod) {
     if (pod.run().isSandboxed() && !pod.run().spec().hostNetwork()) {
@@ -132,7 +132,7 @@ final class HollowRuntime implements PodRuntime<HollowPod> {
     }
   }
 
-  /** Without what its volumes are made of, a pod has to wait. */
+  /** Creates the sandbox once the ConfigMaps and Secrets of the pod's volumes exist. */
   private void mount(HollowPod pod, Duration pause) {
     if (pod.run().hasEnded() || pod.isGone) {
       return;

@@ -7,10 +7,10 @@ import java.util.Map;
 /**
  * Settings of hollow nodes.
  *
- * @param prefix of the nodes' names; a number follows
- * @param capacity of each node
- * @param events whether nodes tell what they do
- * @param inFlightMax requests that may be under way at a time
+ * @param prefix the start of each node's name, before its number
+ * @param capacity the resources of each node
+ * @param events whether nodes record events
+ * @param inFlightMax the maximum number of concurrent API requests
  */
 public record HollowSettings(
     int nodes, String prefix, Map<String, String> capacity, Latency latency, boolean events, int inFlightMax) {

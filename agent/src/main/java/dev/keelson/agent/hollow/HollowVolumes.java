@@ -32,7 +32,7 @@ import org.slf4j.LoggerFactory;
 public final class HollowVolumes implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(HollowVolumes.class);
 
-  /** Names provisioner, driver and, without the domain, the class. */
+  /** The name of the provisioner and the CSI driver. */
   static final String PROVISIONER = "hollow.keelson.dev";
 
   private static final String CLASS = "hollow";

@@ -5,11 +5,11 @@ import java.time.Duration;
 /**
  * How long simulated operations take, and how often they fail.
  *
- * @param pull an image that the node has not got
- * @param start a container's start
- * @param stop a container's end after it was told
- * @param run what a command takes that ends and does not say when
- * @param failureRate of pulls and starts, from 0 to 1
+ * @param pull the time to pull an image
+ * @param start the time to start a container
+ * @param stop the time from a stop request to the container's exit
+ * @param run the run time of a command that exits and does not sleep
+ * @param failureRate the fraction of pulls and starts that fail, from 0 to 1
  */
 public record Latency(Duration pull, Duration start, Duration stop, Duration run, double failureRate) {
   public static final Latency NONE =

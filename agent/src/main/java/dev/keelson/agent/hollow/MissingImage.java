@@ -5,15 +5,15 @@ import dev.keelson.base.GoRpcError;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** Images that no registry has, and what a runtime says of them. */
+/** Recognizes images whose pull should fail, and produces containerd's error for them. */
 final class MissingImage {
-  /** As people name what must not be found: {@code foo:non-existent}. */
+  /** Common names for images that must not be found, such as {@code foo:non-existent}. */
   private static final Pattern MISSING =
       Pattern.compile("non-?existent|non-?existing|does-?not-?exist|no-such-(?:image|tag)");
 
   private MissingImage() {}
 
-  /** Of a registry in the domain that is never there (RFC 2606), or an image that says itself that it is not. */
+  /** Returns the pull error if the registry is in {@code .invalid} (RFC 2606), or the name matches {@link #MISSING}. */
   static Optional<String> objection(ImageName image) {
     var unpacked = "failed to pull and unpack image \"" + image + "\": failed to resolve reference \"" + image + "\": ";
     if (image.registry().endsWith(".invalid")) {

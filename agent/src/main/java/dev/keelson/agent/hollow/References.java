@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 
 /** Finds references to ConfigMaps and Secrets in a pod, and reports missing ones with kubelet's messages. */
 record References(Pod pod, StoredKeys stored) {
-  /** Why a volume cannot be filled; empty when all can. */
+  /** Returns why a volume cannot be populated; empty if all can. */
   Optional<String> missingInVolumes() {
     for (var volume : pod.spec().volumes()) {
       var missing = missingIn(volume).or(
@@ -53,7 +53,7 @@ record References(Pod pod, StoredKeys stored) {
         .map(key -> "references non-existent " + (source == Source.SECRET ? "secret" : "config") + " key: " + key);
   }
 
-  /** Why the variables of a container cannot be made; empty when they can. */
+  /** Returns why a container's environment cannot be resolved; empty if it can. */
   Optional<String> missingInVariables(Container container) {
     for (var source : Source.values()) {
       var whole = container.envFrom().stream().flatMap(item -> source.in(item).stream());

@@ -11,31 +11,30 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * What a container does, read from its command: so much time, then an exit code; or it runs until it is told to end.
+ * Predicts from a container's command how long it runs and with which code it exits.
  *
- * <p>The rule. The words are {@code command} and {@code args}; of {@code sh -c TEXT}, the text. Text is split at
- * newlines, {@code ;} and {@code &&}, and its statements follow one another: {@code sleep N} takes so long, {@code exit
- * N} ends with N, {@code false} fails, and what is in {@link #BRIEF} takes no time. Anything else, a loop too, runs on
- * for ever. Without words it is the image that decides: those in {@link #SHELLS} end at once, since nobody talks to
- * them.
+ * <p>The input is {@code command} and {@code args}, or the TEXT of {@code sh -c TEXT}, split into statements at
+ * newlines, {@code ;} and {@code &&}. {@code sleep N} takes that long, {@code exit N} exits with N, {@code false}
+ * fails, and the commands in {@link #BRIEF} take no time. Anything else, including a loop, runs forever. Without a
+ * command, the images in {@link #SHELLS} exit unless they have stdin.
  *
- * <p>Where a container is there to end, as in a job, what is not known ends well; what may happen there or not, as
- * within {@code if}, does not. Only who waits on purpose runs on.
+ * <p>In a container that is expected to exit, as in a Job, unknown commands succeed, and conditional blocks such as
+ * {@code if} are skipped. Only a deliberate endless wait keeps it running.
  *
- * @param time until it ends; empty for never
+ * @param time the time until the container exits; empty for never
  */
 record Script(Optional<Duration> time, int exitCode) {
   static final Script FOREVER = new Script(Optional.empty(), 0);
 
-  /** Commands that people put into pods to see them end. */
+  /** Common commands that exit at once. */
   private static final Set<String> BRIEF = Set.of("true", ":", "echo", "date", "printf", "ls", "cat", "env", "hostname",
       "id", "uname", "whoami", "perl", "expr", "touch", "mkdir", "cp", "rm", "set", "cd", "export", "wget", "nslookup");
 
-  /** Images whose own command is a shell, or a word of greeting. */
+  /** Images whose default command is a shell, or prints a greeting. */
   private static final Set<String> SHELLS = Set.of("busybox", "alpine", "ubuntu", "debian", "centos", "fedora", "bash",
       "perl", "hello-world");
 
-  /** What people write to keep a container. */
+  /** Common idioms that keep a container running. */
   private static final Pattern ENDLESS = Pattern.compile("while\\s+(?:true|:|sleep).*|tail\\s+-[fF].*");
   private static final Set<String> OPENING = Set.of("if", "for", "while", "until", "case");
   private static final Set<String> CLOSING = Set.of("fi", "done", "esac");
@@ -44,9 +43,9 @@ record Script(Optional<Duration> time, int exitCode) {
   private static final Pattern BLANKS = Pattern.compile("\\s+");
 
   /**
-   * The script of a container.
+   * Analyzes a container's command.
    *
-   * @param usual how long a command takes that does not say so
+   * @param usual the run time of a command that does not sleep
    * @param ends whether the container is expected to terminate
    */
   static Script of(Container container, Duration usual, boolean ends) {
@@ -66,7 +65,7 @@ record Script(Optional<Duration> time, int exitCode) {
     return ends ? play(unconditional(statements), usual, true) : play(statements, usual, false);
   }
 
-  /** Those that happen in any case, once. */
+  /** Returns the statements outside conditional blocks and loops, plus the deliberate endless waits. */
   private static List<String> unconditional(List<String> statements) {
     var unconditional = new ArrayList<String>();
     int depth = 0;
@@ -124,7 +123,7 @@ record Script(Optional<Duration> time, int exitCode) {
     return new Script(slept.or(() -> Optional.of(usual)), code);
   }
 
-  /** Without a number, that of the command before. */
+  /** Returns the argument of {@code exit} or, without one, the previous command's exit code. */
   private static int exitCode(String argument, int before) {
     return argument.matches("\\d{1,3}") ? Integer.parseInt(argument) : before;
   }

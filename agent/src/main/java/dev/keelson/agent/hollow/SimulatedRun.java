@@ -8,11 +8,11 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * How a pod's simulated containers behave: as their commands say, unless annotations of the pod say otherwise.
+ * Determines how a pod's simulated containers behave: by their commands, unless the pod's annotations override that.
  *
- * <p>{@code hollow.keelson.dev/run-time}, {@code exit-code}: how its containers end. {@code ready-after}: a duration
- * until probes succeed, or {@code never}. {@code ready}: the result of readiness probes from now on. {@code stop-time}:
- * how long a container takes to stop.
+ * <p>The annotations have the prefix {@code hollow.keelson.dev/}. {@code run-time} and {@code exit-code} set when and
+ * how containers exit. {@code ready-after} is the time until probes succeed, or {@code never}. {@code ready} is the
+ * result of readiness probes from now on. {@code stop-time} is how long a container takes to stop.
  */
 record SimulatedRun(Latency latency) {
   Script script(HollowPod pod, ContainerSpec container) {
@@ -23,7 +23,7 @@ record SimulatedRun(Latency latency) {
         code.matches("\\d{1,3}") ? Integer.parseInt(code) : script.exitCode());
   }
 
-  /** Init containers, and those of jobs and of Helm's hooks and tests: others wait for them. */
+  /** Whether others wait for the container to exit, as for init containers, Jobs, and Helm's hooks and tests. */
   private static boolean isThereToEnd(HollowPod pod, ContainerSpec container) {
     return switch (container.role()) {
       case INIT -> true;
@@ -38,7 +38,7 @@ record SimulatedRun(Latency latency) {
         && pod.pod().spec().restartPolicy().orElse(RestartPolicy.ALWAYS) != RestartPolicy.ALWAYS;
   }
 
-  /** The time until a probe succeeds; empty for never. A command fails only if it says so, like {@code exit 1}. */
+  /** Returns the time until a probe succeeds; empty for never. Only a command such as {@code exit 1} fails. */
   Optional<Duration> untilPassed(HollowPod pod, Probe probe) {
     var desired = pod.desired("ready-after");
     if (!desired.isEmpty()) {

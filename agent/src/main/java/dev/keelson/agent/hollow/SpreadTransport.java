@@ -4,7 +4,7 @@ import dev.keelson.orchestrator.client.Transport;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Uses several connections in turn, because each carries only a limited number of requests at a time. Any thread. */
+/** Uses several connections in turn, because each carries a limited number of concurrent requests. Thread-safe. */
 public final class SpreadTransport implements Transport {
   private final List<Transport> connections;
   private final AtomicInteger sent = new AtomicInteger();

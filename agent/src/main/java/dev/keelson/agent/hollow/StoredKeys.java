@@ -5,9 +5,9 @@ import dev.keelson.orchestrator.object.ObjectKey;
 import java.util.Optional;
 import java.util.Set;
 
-/** Tells which ConfigMaps and Secrets exist, and their keys. Never blocks. */
+/** Looks up the keys of ConfigMaps and Secrets. Never blocks. */
 @FunctionalInterface
 interface StoredKeys {
-  /** Empty when there is no such object. */
+  /** Returns empty if there is no such object. */
   Optional<Set<String>> of(Source source, ObjectKey key);
 }

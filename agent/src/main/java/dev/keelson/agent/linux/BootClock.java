@@ -11,7 +11,7 @@ public final class BootClock {
 
   private BootClock() {}
 
-  /** Of the C library. */
+  /** Functions of the C library. */
   public interface Functions {
     int clock_gettime(int clock, @Out long[] secondsAndNanos);
   }

@@ -4,12 +4,12 @@ import jnr.ffi.LastError;
 import jnr.ffi.LibraryLoader;
 import jnr.ffi.Runtime;
 
-/** The C library and its errors. It is loaded with {@link NativeLinux}, or at the first call. */
+/** Loads the C library, with {@link NativeLinux} or at the first call, and converts its errors to exceptions. */
 final class Calls {
   static final LibC LIBC = LibraryLoader.create(LibC.class).load("c");
   static final Runtime RUNTIME = Runtime.getRuntime(LIBC);
 
-  // Numbers of the kernel that are the same on all 64-bit machines that Java runs on.
+  // These kernel constants are the same on all 64-bit architectures that Java runs on.
   static final int EPERM = 1;
   static final int ENOENT = 2;
   static final int EAGAIN = 11;
@@ -23,7 +23,7 @@ final class Calls {
 
   private Calls() {}
 
-  /** The error of this thread's last call. */
+  /** Returns the errno of this thread's last call. */
   static int errno() {
     return LastError.getLastError(RUNTIME);
   }

@@ -4,7 +4,7 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the names in an open directory, a buffer at a time. */
+/** Reads the names in an open directory, a buffer at a time. Only the thread that opened the directory uses it. */
 final class Entries {
   private static final int BUFFER_BYTES = 4_096;
   private static final int SEEK_SET = 0;
@@ -22,7 +22,7 @@ final class Entries {
     this.descriptor = descriptor;
   }
 
-  /** The next name other than {@code .} and {@code ..}; null at the end. */
+  /** Returns the next name other than {@code .} and {@code ..}; null at the end. */
   @Nullable RawPath next() throws LinuxFailure {
     while (buffer.hasRemaining() || fill()) {
       int start = buffer.position();
@@ -56,7 +56,7 @@ final class Entries {
     return buffer.clear().limit((int) Math.max(0, bytes)).hasRemaining();
   }
 
-  /** Where reading continues. It stays valid when the directory is opened again. */
+  /** Returns the read position, which stays valid when the directory is opened again. */
   long position() {
     return position;
   }

@@ -12,11 +12,7 @@ public final class EtherSocket {
     int _ = LastError.getLastError(PacketSockets.RUNTIME);
   }
 
-  /**
-   * Sends one.
-   *
-   * @param device its number, as {@code ip link} shows it
-   */
+  /** Sends one frame from the interface with the index {@code device}. */
   public static void send(int device, byte[] frame) throws IOException {
     int file = PacketSockets.open(0);
     try {

@@ -6,10 +6,10 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
- * What statx(2) reports about a file. Of a symbolic link it describes the link.
+ * What statx(2) reports about a file. Symbolic links are not followed.
  *
  * @param mode type and permissions
- * @param bytes allocated on disk; holes do not count
+ * @param bytes the space allocated on disk; holes do not count
  * @param mount identifies the mount that the file is in; before Linux 5.8, only its file system
  * @param changedNanos the ctime, since the epoch
  */
@@ -17,7 +17,7 @@ public record FileStatus(int mode, int group, int links, long inode, long bytes,
   static final int AT_SYMLINK_NOFOLLOW = 0x100;
   private static final int AT_NO_AUTOMOUNT = 0x800;
   static final int AT_EMPTY_PATH = 0x1000;
-  /** Otherwise the status of a mount point of NFS or FUSE comes from its server, which may not respond. */
+  /** Without this flag, the status of an NFS or FUSE mount point comes from its server, which may not respond. */
   private static final int AT_STATX_DONT_SYNC = 0x4000;
   private static final int STATX_BASIC_STATS = 0x7ff;
   private static final int STATX_MNT_ID = 0x1000;
@@ -42,7 +42,7 @@ public record FileStatus(int mode, int group, int links, long inode, long bytes,
   private static final int REGULAR = 0100000;
   private static final int LINK = 0120000;
 
-  /** Of a name in an open directory, or of the open file itself if the name is empty. Empty if there is none. */
+  /** Reads the status of a name in an open directory or, for an empty name, of the descriptor; empty if absent. */
   static Optional<FileStatus> read(int descriptor, RawPath name) throws LinuxFailure {
     var answer = new byte[STRUCT_BYTES];
     int flags = AT_SYMLINK_NOFOLLOW | AT_NO_AUTOMOUNT | AT_EMPTY_PATH | AT_STATX_DONT_SYNC;
@@ -73,7 +73,7 @@ public record FileStatus(int mode, int group, int links, long inode, long bytes,
     return (mode & TYPE) == LINK;
   }
 
-  /** All that chmod(2) sets. */
+  /** Returns all bits that chmod(2) sets. */
   public int permissions() {
     return mode & PERMISSIONS;
   }

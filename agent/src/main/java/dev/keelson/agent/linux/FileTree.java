@@ -12,7 +12,8 @@ import java.util.Deque;
  * followed, and mount points are left out. Files that are deleted or moved meanwhile may be missed.
  *
  * <p>The upper levels stay open. Below them only the current directory is open, and the way back leads through
- * {@code ..}, whose inode is checked. So a level costs 16 bytes, a hundredth of what the kernel keeps for it.
+ * {@code ..}, whose inode is checked. So a level costs 16 bytes, a hundredth of what the kernel keeps for it. Each walk
+ * has its own instance, on the caller's thread.
  */
 public final class FileTree {
   /** Deeper than usual trees, which are therefore never opened twice. */
@@ -26,7 +27,7 @@ public final class FileTree {
 
   private int closedLength;
 
-  /** Is called for each file, and for each directory before its content. */
+  /** Called for each file, and for each directory before its content. */
   @FunctionalInterface
   public interface Visitor {
     void visit(OpenDirectory directory, RawPath name, FileStatus status) throws IOException;
@@ -40,7 +41,7 @@ public final class FileTree {
 
   private FileTree() {}
 
-  /** The disk usage of a directory with its content; nothing if it does not exist. Hard links share their file. */
+  /** Returns the disk usage of a directory tree; zero if it does not exist. Hard links share their file's size. */
   public static Footprint footprint(Path top) throws IOException {
     try (var directory = OpenDirectory.open(top)) {
       var sum = new Object() {

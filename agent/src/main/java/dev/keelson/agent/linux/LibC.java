@@ -44,7 +44,7 @@ public interface LibC {
 
   int chmod(@In String path, int mode);
 
-  /** For calls that the library has no function for; this one is shaped for openat2(2). */
+  /** Calls openat2(2), for which the C library has no wrapper. */
   long syscall(long number, int directory, @In byte[] path, @In Pointer how, long howBytes);
 
   String strerror(int errno);

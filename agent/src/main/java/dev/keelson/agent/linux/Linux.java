@@ -7,7 +7,7 @@ import java.util.List;
 
 /** System calls that Java has no API for. Each throws {@link LinuxFailure} when the kernel returns an error. */
 public interface Linux {
-  /** Puts a file system of memory at a directory; {@code options} are the kernel's, such as {@code size=1048576}. */
+  /** Mounts a tmpfs; {@code options} are the kernel's, such as {@code size=1048576}. */
   void mountMemory(Path directory, String options) throws IOException;
 
   /** Mounts a hugetlbfs; {@code options} are the kernel's, such as {@code pagesize=2097152}. */
@@ -16,35 +16,32 @@ public interface Linux {
   /** Mounts {@code source} at {@code target}; both must be directories, or both must not. */
   void bind(Path source, Path target) throws IOException;
 
-  /** The same with all mounts below {@code source}. */
+  /** Like {@link #bind}, but includes all mounts below {@code source}. */
   void bindTree(Path source, Path target) throws IOException;
 
   /** Sets whether mounts and unmounts below a mount point propagate to its copies. */
   void setShared(Path target, boolean shared) throws IOException;
 
-  /** Takes away what was mounted there last, and at once also when it is still in use. */
+  /** Unmounts the topmost mount at the target, lazily if it is still in use. */
   void unmount(Path target) throws IOException;
 
-  /** The same without waiting for the file system to shut down, which it cannot while its server or disk is away. */
+  /** Unmounts without waiting for the file system to shut down, which hangs while its server or disk is away. */
   default void detach(Path target) throws IOException {
     unmount(target);
   }
 
-  /** The same with all mounts below it. Their originals stay mounted, even if mounts are shared with them. */
+  /** Unmounts the target and all mounts below it. Their originals stay mounted, even if mounts are shared with them. */
   default void unmountTree(Path target) throws IOException {
     unmount(target);
   }
 
-  /** Everything that is mounted, as the process sees it; what was mounted later comes later. */
+  /** Returns all mounts that this process sees, in the order in which they were mounted. */
   List<Mount> mounts() throws IOException;
 
-  /**
-   * Whether another local file system is mounted at a directory. Unlike {@link #mounts}, this takes no longer on a node
-   * with many pods.
-   */
+  /** Whether another local file system is mounted at a directory. Unlike {@link #mounts}, it takes constant time. */
   boolean isMountPoint(Path directory) throws IOException;
 
-  /** Of the file system that a path is on. */
+  /** Returns the capacity and free space of the file system that contains the path. */
   Space space(Path path) throws IOException;
 
   /**

@@ -4,10 +4,10 @@ import java.io.IOException;
 
 /** A system call failed. */
 public final class LinuxFailure extends IOException {
-  /** The kernel's number (EXDEV) for a path that leaves where it has to stay. */
+  /** EXDEV: a path escapes from the directory that it must stay in. */
   public static final int LEADS_OUT = 18;
 
-  /** The kernel's number (EINVAL) for an argument that it does not know. */
+  /** EINVAL: the kernel does not accept an argument. */
   public static final int INVALID = 22;
 
   private static final long serialVersionUID = 1;
@@ -19,7 +19,6 @@ public final class LinuxFailure extends IOException {
     this.errno = errno;
   }
 
-  /** The kernel's number of the reason. */
   public int errno() {
     return errno;
   }

@@ -24,13 +24,13 @@ public final class MachineProcesses {
 
   private MachineProcesses() {}
 
-  /** Those whose command line is accepted. */
+  /** Returns the other processes whose command line matches. */
   public static List<ProcessHandle> find(Predicate<List<String>> command) {
     return ProcessHandle.allProcesses().filter(process -> !process.equals(ProcessHandle.current())
         && command.test(command(process)) && shares(process, "pid") && shares(process, "net")).toList();
   }
 
-  /** Empty for a process that has exited. */
+  /** Returns the command line; empty if the process has exited. */
   public static List<String> command(ProcessHandle process) {
     try {
       var text = new String(Files.readAllBytes(directory(process).resolve("cmdline")), StandardCharsets.UTF_8);
@@ -49,7 +49,7 @@ public final class MachineProcesses {
     }
   }
 
-  /** The names are compared first: a look at a file on a network disk that hangs would hang too. */
+  /** Compares the names first, because stat on a hung network file system would hang too. */
   private static boolean leadsTo(Path descriptor, Path file) {
     try {
       return Files.readSymbolicLink(descriptor).endsWith(file.getFileName()) && Files.isSameFile(descriptor, file);

@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 import jnr.ffi.Memory;
 
-/** Calls the kernel through the C library. Any thread. */
+/** Calls the kernel through the C library. Thread-safe. */
 public final class NativeLinux implements Linux {
   private static final Path MOUNTS = Path.of("/proc/self/mountinfo");
   private static final Path FILES = Path.of("/proc/self/fd");
@@ -23,7 +23,7 @@ public final class NativeLinux implements Linux {
   private static final long OPENAT2 = 437;
   private static final long RESOLVE_BENEATH = 8;
 
-  /** If directories are being renamed all the time, the kernel cannot guarantee the result, and asks to try again. */
+  /** openat2(2) fails with EAGAIN if a concurrent rename keeps it from guaranteeing the result. */
   private static final int OPEN_TRIES = 100;
 
   /** {@code struct open_how} of openat2(2): three numbers of 64 bits. */

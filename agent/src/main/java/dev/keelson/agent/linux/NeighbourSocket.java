@@ -12,18 +12,16 @@ import java.util.Arrays;
 import java.util.Optional;
 import jnr.ffi.Pointer;
 
-/**
- * A raw socket on one Ethernet device that receives only one kind of frames. It never blocks. One thread.
- */
+/** A non-blocking raw socket on one Ethernet device that receives one kind of frames. Not thread-safe. */
 public final class NeighbourSocket implements AutoCloseable {
   private static final int SOCK_NONBLOCK = 04000;
   private static final int SOL_SOCKET = 1;
   private static final int SO_ATTACH_FILTER = 26;
   private static final int SO_RCVBUFFORCE = 33;
 
-  /** For a reply about each address of a large pool. The kernel takes only what is queued. */
+  /** Enough for a reply for each address of a large pool. The kernel allocates only what is queued. */
   private static final int QUEUE_BYTES = 4 << 20;
-  /** Longer frames are cut. */
+  /** Longer frames are truncated. */
   private static final int FRAME_BYTES = 128;
 
   // Classic BPF: an instruction is an operation, the jumps if true and if false, and an operand.
@@ -31,10 +29,10 @@ public final class NeighbourSocket implements AutoCloseable {
   private static final int JUMP_IF_EQUAL = 0x15;
   private static final int RETURN = 0x06;
   private static final int INSTRUCTION_BYTES = 8;
-  /** The low byte of ARP's operation is 2. */
+  /** A filter for ARP replies: the low byte of the operation is 2. */
   private static final int[][] ARP_REPLIES = {
       {LOAD_BYTE, 0, 0, 21}, {JUMP_IF_EQUAL, 0, 1, 2}, {RETURN, 0, 0, FRAME_BYTES}, {RETURN, 0, 0, 0}};
-  /** The next header is ICMPv6, and its type is 136. */
+  /** A filter for neighbour advertisements: the next header is ICMPv6, and its type is 136. */
   private static final int[][] ADVERTISEMENTS = {
       {LOAD_BYTE, 0, 0, 20}, {JUMP_IF_EQUAL, 0, 3, 58}, {LOAD_BYTE, 0, 0, 54}, {JUMP_IF_EQUAL, 0, 1, 136},
       {RETURN, 0, 0, FRAME_BYTES}, {RETURN, 0, 0, 0}};
@@ -42,7 +40,7 @@ public final class NeighbourSocket implements AutoCloseable {
   private final int file;
   private final byte[] received = new byte[FRAME_BYTES];
 
-  /** What a socket receives. */
+  /** The kind of frames that a socket receives. */
   public enum Frames {
     ARP_REPLIES(0x0806),
     NEIGHBOUR_ADVERTISEMENTS(0x86dd),
@@ -64,11 +62,7 @@ public final class NeighbourSocket implements AutoCloseable {
     this.file = file;
   }
 
-  /**
-   * Opens one in the network namespace of the calling thread.
-   *
-   * @param device its number, as {@code ip link} shows it
-   */
+  /** Opens a socket on the interface with the index {@code device}, in the calling thread's network namespace. */
   public static NeighbourSocket open(int device, Frames frames) throws IOException {
     int file = PacketSockets.open(SOCK_NONBLOCK);
     var socket = new NeighbourSocket(file);
@@ -111,7 +105,7 @@ public final class NeighbourSocket implements AutoCloseable {
     check(LIBC.send(file, frame, frame.length, 0), "cannot send an Ethernet frame");
   }
 
-  /** The next frame that has arrived. Empty also after an error, which the next {@link #send} reports if it lasts. */
+  /** Returns the next frame, if any. Also empty after an error, which the next {@link #send} reports if it lasts. */
   public Optional<byte[]> receive() {
     long bytes = LIBC.recv(file, received, received.length, 0);
     return bytes < 0 ? Optional.empty() : Optional.of(Arrays.copyOf(received, (int) bytes));

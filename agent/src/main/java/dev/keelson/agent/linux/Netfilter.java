@@ -20,7 +20,8 @@ import jnr.ffi.types.ssize_t;
 
 /**
  * Queries the kernel's packet filter, in the network namespace in which it was opened. A query takes microseconds,
- * whereas starting {@code nft} takes milliseconds. One thread. The socket is closed when the object is collected.
+ * whereas starting {@code nft} takes milliseconds. Not thread-safe: each instance belongs to the worker that syncs its
+ * rules. The socket is closed when the object is garbage-collected.
  */
 public final class Netfilter {
   private static final Sockets SOCKETS = LibraryLoader.create(Sockets.class).load("c");
@@ -61,7 +62,7 @@ public final class Netfilter {
   private final byte[] buffer = new byte[DATAGRAM_BYTES];
   private int sequence;
 
-  /** What is used of the C library. */
+  /** Functions of the C library. */
   public interface Sockets {
     int socket(int family, int type, int protocol);
 
@@ -90,13 +91,14 @@ public final class Netfilter {
     return netfilter;
   }
 
-  /** A value that changes with each transaction of nftables. */
+  /** Returns a value that changes with each transaction of nftables. */
   public String generation() throws IOException {
     return String.join("", query(GET_GENERATION, 0, GENERATION_ID));
   }
 
   /**
-   * A value that changes when the chain, its table or one of its rules is added or deleted; empty without the chain.
+   * Returns a value that changes when the chain, its table or one of its rules is added or deleted; empty without the
+   * chain.
    *
    * @param family {@code ip}, {@code ip6} or {@code inet}
    */
@@ -118,8 +120,8 @@ public final class Netfilter {
   }
 
   /**
-   * The sizes of a table of iptables-legacy and of its built-in chains, in the namespace of the calling thread; empty
-   * if the table is not in use.
+   * Returns the sizes of a table of iptables-legacy and of its built-in chains, in the namespace of the calling thread;
+   * empty if the table is not in use.
    */
   public static Optional<String> legacyTable(boolean six, String table) throws IOException {
     // Querying a table that is not listed would create it.
@@ -139,7 +141,7 @@ public final class Netfilter {
     }
   }
 
-  /** The attribute {@code wanted} of each object in the response, in hexadecimal. */
+  /** Returns the attribute {@code wanted} of each object in the response, in hexadecimal. */
   private List<String> query(int type, int family, int wanted, Attribute... attributes) throws IOException {
     boolean dump = type == GET_RULE;
     var request = ByteBuffer.wrap(buffer).order(ByteOrder.nativeOrder()).putInt(0).putShort((short) type)

@@ -9,8 +9,8 @@ import java.util.concurrent.CompletionException;
 import jnr.ffi.LibraryLoader;
 
 /**
- * A network namespace without a name. The kernel removes it, with its devices, when it and its sockets are closed or
- * this process exits.
+ * A handle to a network namespace. The kernel removes an unnamed one, with its devices, when the handle and its sockets
+ * are closed or this process exits. Thread-safe: work inside it runs on a new platform thread.
  */
 public final class NetworkNamespace implements AutoCloseable {
   private static final int CLONE_NEWNET = 0x4000_0000;
@@ -23,7 +23,7 @@ public final class NetworkNamespace implements AutoCloseable {
     this.file = file;
   }
 
-  /** What is used of the C library. */
+  /** Functions of the C library. */
   public interface Namespaces {
     int unshare(int flags);
 
@@ -44,18 +44,18 @@ public final class NetworkNamespace implements AutoCloseable {
     });
   }
 
-  /** One that exists, such as {@code /run/netns/NAME}. */
+  /** Opens an existing namespace, such as {@code /run/netns/NAME}. */
   public static NetworkNamespace open(Path path) throws IOException {
     return new NetworkNamespace(
         Calls.check(Calls.LIBC.open(RawPath.of(path).terminated(), Calls.O_CLOEXEC, 0), "open", path));
   }
 
-  /** By which other programs, such as {@code ip} and {@code nsenter}, can name it. */
+  /** Returns a path by which other programs, such as {@code ip} and {@code nsenter}, can name the namespace. */
   public Path path() {
     return Path.of("/proc/" + ProcessHandle.current().pid() + "/fd/" + file);
   }
 
-  /** A socket that is opened here stays in this namespace, whichever thread uses it later. */
+  /** Runs the work in this namespace. A socket opened there stays in it, whichever thread uses it later. */
   public <T> T inside(Work<T> work) throws IOException {
     return onOwnThread(() -> {
       Calls.check(NAMESPACES.setns(file, CLONE_NEWNET), "enter", "a network namespace");
@@ -74,7 +74,7 @@ public final class NetworkNamespace implements AutoCloseable {
       }
     });
     try {
-      // Not by the future: waking a virtual thread from over there could start a carrier thread in the namespace.
+      // Join the thread, not the future: waking a virtual thread could start a carrier thread in the namespace.
       thread.join();
       return result.join();
     } catch (InterruptedException ending) {

@@ -6,20 +6,20 @@ import java.nio.file.Path;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Keeps the kernel's out-of-memory killer away from the processes that a node cannot do without. */
+/** Protects the node's essential processes from the kernel's OOM killer. */
 public final class OomScore {
   private static final Logger LOG = LoggerFactory.getLogger(OomScore.class);
 
-  /** Kubelet's: below that of every pod, and the lowest with which a process can be killed at all. */
+  /** Kubelet's value: below that of every pod, and the lowest at which a process can be killed at all. */
   private static final String LAST_TO_GO = "-999";
 
   private OomScore() {}
 
   /**
-   * Does nothing but log where the kernel refuses, as in most containers.
+   * Lowers a process's OOM score. Only logs a failure, which is normal in most containers.
    *
-   * @param process its directory in {@code /proc}
-   * @param name for the log
+   * @param process the process's directory in {@code /proc}
+   * @param name the process's name for the log
    */
   public static void protect(Path process, String name) {
     try {

@@ -9,7 +9,8 @@ import java.util.function.ToIntFunction;
 
 /**
  * An open directory whose content a container may change at any time. Each operation takes a single name, does not
- * follow symbolic links and does not enter other mounts, so it cannot be led out of the directory. One thread.
+ * follow symbolic links and does not enter other mounts, so it cannot be led out of the directory. Only the thread that
+ * opened it uses it.
  */
 public final class OpenDirectory implements Closeable {
   /** These two flags are numbered differently on ARM and PowerPC. */
@@ -55,12 +56,12 @@ public final class OpenDirectory implements Closeable {
     return new OpenDirectory(opened);
   }
 
-  /** As it was when the directory was opened. */
+  /** Returns the directory's status at the time it was opened. */
   public FileStatus status() {
     return status;
   }
 
-  /** Empty if the name is gone, or if something is mounted there. */
+  /** Returns empty if the name is gone, or if something is mounted there. */
   Optional<FileStatus> status(RawPath name) throws IOException {
     return FileStatus.read(descriptor, name).filter(found -> found.mount() == status.mount());
   }
@@ -69,7 +70,7 @@ public final class OpenDirectory implements Closeable {
     return entries;
   }
 
-  /** Empty if the name is gone or is no directory, or if something is mounted there. */
+  /** Opens a subdirectory; empty if the name is gone, is not a directory, or is a mount point. */
   Optional<OpenDirectory> enter(RawPath name) throws IOException {
     int opened = openAt(name, O_DIRECTORY);
     if (opened < 0) {
@@ -137,10 +138,7 @@ public final class OpenDirectory implements Closeable {
     }
   }
 
-  /**
-   * Sets the access time of a file to now, and with it the ctime. Returns the new status; empty if the file is gone,
-   * immutable or append-only.
-   */
+  /** Sets a file's atime and ctime to now, and returns its status; empty if it is gone, immutable or append-only. */
   public Optional<FileStatus> touch(RawPath name) throws IOException {
     long[] times = {0, UTIME_NOW, 0, UTIME_OMIT};
     if (Calls.LIBC.utimensat(descriptor, name.terminated(), times, FileStatus.AT_SYMLINK_NOFOLLOW) < 0) {

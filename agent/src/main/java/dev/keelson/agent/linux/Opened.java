@@ -5,6 +5,6 @@ import java.nio.file.Path;
 
 /** An open file or directory. It remains the same one until it is closed, even if its path is changed. */
 public interface Opened extends Closeable {
-  /** Leads to it. */
+  /** Returns a path that refers to the open file. */
   Path path();
 }

@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** Deletes files of Keelson without entering what is mounted or linked among them. */
+/** Deletes Keelson's files without descending into mounts or following links. */
 public final class OwnedFiles {
   private final Linux linux;
 
@@ -17,7 +17,7 @@ public final class OwnedFiles {
     this.linux = linux;
   }
 
-  /** Sorted; none if it is not a directory. */
+  /** Returns a directory's entries, sorted; none if it is not a directory. */
   public static List<Path> entries(Path directory) throws IOException {
     if (!Files.isDirectory(directory)) {
       return List.of();
@@ -27,7 +27,7 @@ public final class OwnedFiles {
     }
   }
 
-  /** The path as the table of mounts has it: links are resolved, except in its last name. */
+  /** Returns the path as it appears in the mount table: links are resolved, except in its last name. */
   public static Path located(Path path) throws IOException {
     var parent = path.toAbsolutePath().getParent();
     return parent != null && Files.exists(parent) ? parent.toRealPath().resolve(path.getFileName()) : path;

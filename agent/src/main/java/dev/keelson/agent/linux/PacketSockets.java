@@ -11,7 +11,7 @@ import jnr.ffi.annotations.Out;
 import jnr.ffi.types.size_t;
 import jnr.ffi.types.ssize_t;
 
-/** The C library's functions for raw Ethernet sockets. It is loaded with this class. */
+/** The C library's functions for raw Ethernet sockets. The library is loaded with this class. */
 public final class PacketSockets {
   static final Functions LIBC = LibraryLoader.create(Functions.class).load("c");
   static final Runtime RUNTIME = Runtime.getRuntime(LIBC);
@@ -42,14 +42,14 @@ public final class PacketSockets {
 
   private PacketSockets() {}
 
-  /** A socket in the network namespace of the calling thread. It receives nothing until it is bound. */
+  /** Opens a socket in the network namespace of the calling thread. It receives nothing until it is bound. */
   static int open(int flags) throws IOException {
     int file = LIBC.socket(AF_PACKET, SOCK_RAW_CLOEXEC | flags, 0);
     check(file, "cannot open a raw Ethernet socket");
     return file;
   }
 
-  /** A {@code struct sockaddr_ll}. */
+  /** Builds a {@code struct sockaddr_ll}. */
   static byte[] address(int device, short protocol) {
     return struct(SOCKADDR_LL_BYTES).putShort((short) AF_PACKET).putInt(4, device)
         .order(ByteOrder.BIG_ENDIAN).putShort(protocol).array();

@@ -3,7 +3,7 @@ package dev.keelson.agent.linux;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/** The kernel's cache of file contents. */
+/** Flushes and drops the kernel's page cache. */
 public final class PageCache {
   private static final int POSIX_FADV_DONTNEED = 4;
 

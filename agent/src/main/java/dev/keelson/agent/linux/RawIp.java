@@ -19,7 +19,7 @@ public final class RawIp {
 
   private RawIp() {}
 
-  /** In the network namespace of the calling thread. The kernel fills in the checksum of an IPv4 header. */
+  /** Sends in the calling thread's network namespace. The kernel fills in the checksum of an IPv4 header. */
   public static void send(InetAddress destination, byte[] packet) throws IOException {
     boolean four = destination instanceof Inet4Address;
     int family = four ? AF_INET : AF_INET6;

@@ -36,7 +36,7 @@ public final class RawPath {
     return of(bytes, 0, bytes.length);
   }
 
-  /** The bytes of an absolute or relative path. */
+  /** Returns the bytes of an absolute or relative path. */
   public static RawPath of(Path path) {
     if (path.toString().chars().allMatch(each -> each < ASCII_END)) {
       return of(path.toString());
@@ -57,7 +57,7 @@ public final class RawPath {
     return Arrays.copyOf(terminated, terminated.length - 1);
   }
 
-  /** For the C library; must not be changed. */
+  /** Returns the zero-terminated bytes for the C library. The caller must not change them. */
   byte[] terminated() {
     return terminated;
   }
@@ -66,7 +66,7 @@ public final class RawPath {
     return Arrays.equals(terminated, SELF.terminated) || Arrays.equals(terminated, PARENT.terminated);
   }
 
-  /** For messages only: bytes that are not UTF-8 are replaced. */
+  /** Returns a text for messages only: bytes that are not UTF-8 are replaced. */
   @Override
   public String toString() {
     return new String(terminated, 0, terminated.length - 1, StandardCharsets.UTF_8);

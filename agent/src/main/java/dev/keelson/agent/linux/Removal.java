@@ -10,10 +10,10 @@ import java.util.Objects;
  * what is mounted there is not touched.
  *
  * <p>A directory that lies too deep is moved to the top and deleted in the next pass, which bounds descriptors, stack
- * and memory.
+ * and memory. Each deletion has its own instance, on the caller's thread.
  */
 public final class Removal {
-  /** Passes without a move. More are only needed if a process keeps creating files. */
+  /** The limit of attempts. More than one is needed only if a process keeps creating files. */
   private static final int RETRIES_MAX = 3;
 
   private final OpenDirectory top;

@@ -3,9 +3,9 @@ package dev.keelson.agent.linux;
 /**
  * The size of a file system.
  *
- * @param bytesFree for programs that are not root
- * @param files how many it can have; 0 when it has no such limit
- * @param bytesUsed without what is reserved for root
+ * @param bytesFree the space available to users other than root
+ * @param files the number of inodes; 0 if there is no limit
+ * @param bytesUsed the space in use, not counting what is reserved for root
  */
 public record Space(long bytes, long bytesFree, long files, long filesFree, long bytesUsed) {
   public Space(long bytes, long bytesFree, long files, long filesFree) {

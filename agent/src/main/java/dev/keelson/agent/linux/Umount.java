@@ -8,8 +8,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 
 /**
- * Unmounts in a child process. umount(2) takes the mount from the table at once, but the last one of a file system
- * then waits for its data to be written. A process with a thread in that wait cannot even be killed.
+ * Unmounts in a child process. umount(2) removes the mount from the table at once, but for a file system's last mount
+ * it then waits for the data to be written. A process with a thread in that wait cannot even be killed.
  */
 final class Umount {
   private static final Duration POLL = Duration.ofMillis(100);

@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.Collectors;
 
-/** A counter with labels. Any thread. */
+/** A counter with labels. Thread-safe. */
 public final class Counts {
   private final String name;
   private final String help;
@@ -18,12 +18,12 @@ public final class Counts {
     this.series = new LabelledSeries<>(List.of(labels), LongAdder::new);
   }
 
-  /** The series with these label values; it is served from now on. */
+  /** Returns the series with these label values, which is exported from now on. */
   public LongAdder of(String... values) {
     return series.of(values);
   }
 
-  /** Stops serving the series whose first labels have these values. */
+  /** Stops exporting the series whose first labels have these values. */
   public void remove(String... firstValues) {
     series.remove(firstValues);
   }

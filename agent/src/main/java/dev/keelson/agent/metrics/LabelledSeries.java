@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
-/** The series of one metric, by the values of their labels. Any thread. */
+/** The series of one metric, by the values of their labels. Thread-safe. */
 final class LabelledSeries<T> {
   private final List<String> labels;
   private final Supplier<T> initial;

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** How long the agent takes to start, change and check pods. Any thread. */
+/** Measures how long the agent takes to start, change and check pods. Thread-safe. */
 public final class PodMetrics {
   /** Kubelet's buckets for a pod's start. */
   private static final List<Double> LONG = List.of(0.5, 1.0, 2.0, 3.0, 4.0, 5.0, 6.0, 8.0, 10.0, 20.0, 30.0, 45.0, 60.0,
@@ -45,7 +45,7 @@ public final class PodMetrics {
     return cgroups.start(clock, operation);
   }
 
-  /** One thread at a time. */
+  /** Starts timing a relist. Only one thread at a time may call this. */
   public Timer.Span relist() {
     var now = clock.instant();
     lastRelist.ifPresent(last -> intervals.of().add(Duration.between(last, now)));
@@ -53,7 +53,7 @@ public final class PodMetrics {
     return relists.start(clock);
   }
 
-  /** A node without pods does not relist; that pause is no interval. */
+  /** Keeps a pause from counting as a relist interval: a node without pods does not relist. */
   public void relistSkipped() {
     lastRelist = Optional.empty();
   }

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
-/** The calls to the container runtime. Any thread. */
+/** Counts and times the calls to the container runtime. Thread-safe. */
 public final class RuntimeMetrics {
   private static final String TYPE = "operation_type";
 
@@ -37,7 +37,7 @@ public final class RuntimeMetrics {
     }
   }
 
-  /** Kubelet's name for a method, such as {@code run_podsandbox}. */
+  /** Returns kubelet's name for a method, such as {@code run_podsandbox}. */
   private static String operation(String method) {
     return method.substring(method.indexOf('/') + 1).replace("PodSandbox", "Podsandbox")
         .replace("UpdateContainerResources", "UpdateContainer")

@@ -7,7 +7,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.stream.DoubleStream;
 
-/** A histogram of durations with labels. Any thread. */
+/** A histogram of durations with labels. Thread-safe. */
 public final class Timer {
   /** The default buckets of Prometheus' clients, in seconds. */
   public static final List<Double> USUAL = List.of(0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1.0, 2.5, 5.0, 10.0);
@@ -35,7 +35,7 @@ public final class Timer {
     return DoubleStream.iterate(first, bound -> bound * factor).limit(count).boxed().toList();
   }
 
-  /** The series with these label values; it is served from now on. */
+  /** Returns the series with these label values, which is exported from now on. */
   public Durations of(String... values) {
     return series.of(values);
   }
@@ -45,7 +45,7 @@ public final class Timer {
     return () -> of(values).add(Duration.between(began, clock.instant()));
   }
 
-  /** Stops serving the series whose first labels have these values. */
+  /** Stops exporting the series whose first labels have these values. */
   public void remove(String... firstValues) {
     series.remove(firstValues);
   }

@@ -1,7 +1,8 @@
 /**
  * Counters and histograms for the agent's work, with kubelet's names, labels and buckets.
  *
- * <p>Each part of the agent owns its series, and any thread may count. Nothing runs between scrapes.
+ * <p>Start reading at {@link dev.keelson.agent.metrics.Counts} and {@link dev.keelson.agent.metrics.Timer}. Each part
+ * of the agent owns its series, and any thread may count. Nothing runs between scrapes.
  *
  * <p>Must not know: HTTP, the other packages of the agent.
  */

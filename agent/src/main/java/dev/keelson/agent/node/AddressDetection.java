@@ -59,7 +59,7 @@ public final class AddressDetection implements AutoCloseable {
 
   /**
    * Blocks until the machine has an address. A machine that had no IPv4 route at its last start does not wait for one
-   * again. One that had a route still waits, or it would take a fallback address at each boot while DHCP is pending.
+   * again. Any other waits, or it would take a fallback address at each boot while DHCP is pending.
    */
   public static AddressDetection await(Routing routing, Path data) throws InterruptedException {
     return await(routing, data, SystemTime.CLOCK);
@@ -116,7 +116,7 @@ public final class AddressDetection implements AutoCloseable {
     return address;
   }
 
-  /** Checks regularly. {@code outdated} is called at most once, with the reason. */
+  /** Checks periodically whether the address must change. Calls {@code outdated} at most once, with the reason. */
   public void watch(Consumer<String> outdated) {
     watch(outdated, Workers.SYSTEM);
   }
@@ -129,7 +129,7 @@ public final class AddressDetection implements AutoCloseable {
     }));
   }
 
-  /** An address that is lost without a replacement is kept: it usually returns with the link. */
+  /** Returns why the address must change. A lost address without a replacement is kept: it usually comes back. */
   Optional<String> change() {
     var usual = routing.ipv4Default();
     var next = provisional && usual.isPresent() ? usual

@@ -7,13 +7,13 @@ import java.util.List;
 record Condition(String type, String status, String reason, String message) {
   static final String READY = "Ready";
 
-  /** Whether the conditions of a node's status have this one. */
+  /** Whether the list has this condition with the same status and reason. */
   boolean isIn(List<NodeCondition> conditions) {
     return conditions.stream().anyMatch(each -> each.type().equals(type)
         && each.status().equals(status) && each.reason().equals(reason));
   }
 
-  /** The reason of the event for it: {@code NodeHasSufficientMemory}, {@code NodeNotReady}. */
+  /** Returns the reason of its event, such as {@code NodeHasSufficientMemory} or {@code NodeNotReady}. */
   String eventReason() {
     return "Node" + reason.substring("Kubelet".length());
   }

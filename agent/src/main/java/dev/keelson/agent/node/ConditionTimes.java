@@ -9,25 +9,25 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Remembers when each condition of a node last changed. Used by one thread at a time. */
+/** Remembers when each condition of a node last changed. Only the node's {@link NodeKeeper} uses it. */
 final class ConditionTimes {
   private final Map<String, State> states = new HashMap<>();
 
   private record State(String status, Instant since) {}
 
-  /** Takes over what the API has. */
+  /** Adopts the transition times that are stored in the Node. */
   void recall(List<NodeCondition> conditions) {
     for (var condition : conditions) {
       try {
         var since = Times.parse(condition.lastTransitionTimeText());
         states.put(condition.type(), new State(condition.status(), since));
       } catch (InvalidValue _) {
-        // Without a time it counts from now on.
+        // A condition without a valid time counts from now on.
       }
     }
   }
 
-  /** Notes what is true now, and gives what has changed. */
+  /** Records the current conditions, and returns those whose status has changed. */
   List<Condition> note(List<Condition> conditions, Instant now) {
     return conditions.stream().filter(condition -> {
       var before = states.get(condition.type());
@@ -39,7 +39,7 @@ final class ConditionTimes {
     }).toList();
   }
 
-  /** As the API has them; all must have been noted. */
+  /** Converts conditions to their API form, with timestamps. Call {@link #note} first. */
   List<NodeCondition> written(List<Condition> conditions, Instant now) {
     var written = new ArrayList<NodeCondition>();
     for (var condition : conditions) {

@@ -8,8 +8,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Makes two requests that wait for the disk of the agent's data, without writing to it: a write every few seconds would
- * wear an SD card. Only the time that they take matters.
+ * Makes two file system calls that wait for the disk of the agent's data, without writing to it: a write every few
+ * seconds would wear an SD card. Only the time that they take matters.
  */
 public record DiskProbe(Path data) implements Runnable {
   private static final Logger LOG = LoggerFactory.getLogger(DiskProbe.class);

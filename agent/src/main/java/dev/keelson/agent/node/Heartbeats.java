@@ -43,7 +43,7 @@ public final class Heartbeats implements AutoCloseable {
   private final WorkQueue<String> due;
   private final List<Worker> workers = new ArrayList<>();
   private final CountDownLatch registered;
-  /** As the informer of nodes has counted them. */
+  /** The number of nodes in the cluster, according to the informer. */
   private final AtomicInteger clusterNodes = new AtomicInteger();
   private final InstantSource clock;
   private final RandomGenerator random;
@@ -59,9 +59,9 @@ public final class Heartbeats implements AutoCloseable {
   }
 
   /**
-   * Begins, for nodes that run nothing and are always well.
+   * Starts heartbeats for hollow nodes, which run nothing and are always healthy.
    *
-   * @param inFlightMax how many requests may be under way at a time
+   * @param inFlightMax the maximum number of concurrent requests
    */
   public static Heartbeats start(ApiClient client, List<NodeInfo> nodes, int inFlightMax, InstantSource clock,
       RandomGenerator random) {
@@ -69,7 +69,7 @@ public final class Heartbeats implements AutoCloseable {
         inFlightMax, clock, random);
   }
 
-  /** Begins, for the node that this program runs on. */
+  /** Starts heartbeats for the local node. */
   public static Heartbeats start(ApiClient client, LiveNode node, Registration registration, LeaseWriter writer,
       InstantSource clock, RandomGenerator random) {
     return startAll(client, List.of(node), registration, writer, 1, clock, random);
@@ -96,7 +96,7 @@ public final class Heartbeats implements AutoCloseable {
     registered.await();
   }
 
-  /** Something about the nodes has changed: reports it now instead of with the next beat. */
+  /** Reports the status now, after a change, instead of with the next heartbeat. */
   public void reportNow() {
     keepers.keySet().forEach(due::add);
   }
@@ -110,7 +110,7 @@ public final class Heartbeats implements AutoCloseable {
     }
   }
 
-  /** For an informer of nodes: reports at once when one of these was created, deleted, resized or declared lost. */
+  /** Handles a Node event: reports at once if a node of this agent was created, deleted, resized or declared lost. */
   public void nodeChanged(Optional<Node> before, Optional<Node> after) {
     clusterNodes.addAndGet((after.isPresent() ? 1 : 0) - (before.isPresent() ? 1 : 0));
     after.or(() -> before).map(node -> keepers.get(node.name())).ifPresent(NodeKeeper::nodeChanged);

@@ -15,7 +15,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Finds out whether another machine runs as this node. A copied disk looks like one that was moved or restored, so the
- * only evidence is that the Lease is renewed while this agent does not renew it. One thread at a time.
+ * only evidence is that the Lease is renewed while this agent does not renew it. Only the node's {@link NodeKeeper}
+ * uses it.
  */
 final class Incumbent {
   private static final Logger LOG = LoggerFactory.getLogger(Incumbent.class);
@@ -52,7 +53,7 @@ final class Incumbent {
             && node.status().addresses().stream().anyMatch(address -> address.address().equals(own)));
   }
 
-  /** For a Node that {@link #isForeign}. Call it again while it is undecided, and do not renew the Lease meanwhile. */
+  /** Checks a Node that {@link #isForeign}. While undecided, call it again and do not renew the Lease. */
   Verdict check(Node node, HeartbeatPace pace) {
     var before = first;
     first = Optional.empty(); // If the request fails, those of the other agent may fail too.

@@ -8,7 +8,6 @@ public record InitialTaint(String key, String value, String effect) {
     return new InitialTaint(taint.key(), taint.value(), taint.effectText());
   }
 
-  /** As in {@code spec.taints}. */
   public Taint toTaint() {
     return Taint.empty().setKey(key).setValue(value).setEffectText(effect).omitEmpty();
   }

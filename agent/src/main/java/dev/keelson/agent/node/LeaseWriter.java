@@ -3,7 +3,7 @@ package dev.keelson.agent.node;
 import dev.keelson.orchestrator.types.coordination.v1.Lease;
 import java.util.function.UnaryOperator;
 
-/** Surrounds each write of a node's Lease, so that fencing can annotate and time it. */
+/** Wraps each write of a node's Lease, so that fencing can annotate and time it. */
 @FunctionalInterface
 public interface LeaseWriter {
   LeaseWriter PLAIN = (renewal, request) -> request.apply(renewal);

@@ -9,17 +9,17 @@ import java.util.function.ToIntFunction;
 /**
  * A node with everything that it reports.
  *
- * @param allocatable what of its capacity pods may have
- * @param port where it serves logs and commands
- * @param events where it tells what becomes of it
- * @param devices those of device plugins, by resource; must return immediately
+ * @param allocatable the part of its capacity that pods may use
+ * @param port the port of the kubelet API, for logs and exec
+ * @param events the recorder of the node's events
+ * @param devices the device counts of device plugins, by resource; must return immediately
  */
 public record LiveNode(
     NodeInfo info, Map<String, String> allocatable, MachineIds ids, int port, NodeHealth vitals, EventRecorder events,
     Supplier<Map<String, DeviceCount>> devices) {
   /**
-   * There is no server for logs and commands. Without a port, API servers would use kubelet's default at an address
-   * that may belong to another machine.
+   * The port of a node without a kubelet API. If the port were left out, API servers would use kubelet's default at an
+   * address that may belong to another machine.
    */
   static final int NO_PORT = -1;
 
@@ -27,19 +27,19 @@ public record LiveNode(
     allocatable = Map.copyOf(allocatable);
   }
 
-  /** Without device plugins. */
+  /** Creates a node without device plugins. */
   public LiveNode(
       NodeInfo info, Map<String, String> allocatable, MachineIds ids, int port, NodeHealth vitals,
       EventRecorder events) {
     this(info, allocatable, ids, port, vitals, events, Map::of);
   }
 
-  /** Sorted, and with the devices. */
+  /** Returns the resources including devices, sorted by name. */
   Map<String, String> capacityNow() {
     return withDevices(info.capacity(), DeviceCount::all);
   }
 
-  /** Sorted, and with the devices. */
+  /** Returns the resources including devices, sorted by name. */
   Map<String, String> allocatableNow() {
     return withDevices(allocatable, DeviceCount::healthy);
   }
@@ -54,7 +54,7 @@ public record LiveNode(
     return port == NO_PORT;
   }
 
-  /** One that runs nothing and is always well. */
+  /** Returns a node that runs nothing and is always healthy. */
   static LiveNode hollow(NodeInfo info) {
     return new LiveNode(
         info, info.capacity(), MachineIds.ofName(info.name()), NO_PORT, NodeHealth.WELL, EventRecorder.NONE);

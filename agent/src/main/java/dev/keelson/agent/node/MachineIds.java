@@ -4,14 +4,14 @@ import java.nio.charset.StandardCharsets;
 import java.util.UUID;
 
 /**
- * The ids of a machine in its node's status.
+ * The IDs of a machine in its node's status.
  *
- * @param machine of the installed system
- * @param system of the hardware
- * @param boot another after each start
+ * @param machine the machine ID of the installed system
+ * @param system the system UUID of the hardware
+ * @param boot the boot ID, which changes at each boot
  */
 public record MachineIds(String machine, String system, String boot) {
-  /** For a node without a machine: the same for the same name, whenever it is asked. */
+  /** Derives stable IDs from the name, for a node without a machine. */
   static MachineIds ofName(String name) {
     return new MachineIds(id("machine", name).replace("-", ""), id("system", name), id("boot", name));
   }

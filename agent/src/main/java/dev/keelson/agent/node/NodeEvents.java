@@ -15,7 +15,7 @@ public final class NodeEvents {
     this.about = reference(live.info().name());
   }
 
-  /** The object that the events of a node are about. */
+  /** Returns the object that the events of a node are about. */
   public static Node reference(String name) {
     var about = Node.create();
     // Kubectl looks for a node's events by this uid.

@@ -4,9 +4,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** The health of a node, and what it stores. Called every few seconds, so it must return immediately. */
+/** Supplies a node's health and images. Heartbeat workers call it every few seconds, so it must not block. */
 public interface NodeHealth {
-  /** Of a node that has no troubles and keeps nothing. */
+  /** A node without problems and without images. */
   NodeHealth WELL = new NodeHealth() {
     @Override
     public List<String> problems() {
@@ -24,17 +24,17 @@ public interface NodeHealth {
     }
   };
 
-  /** Why no pod can run here now, for people; none when the node is ready. */
+  /** Returns messages that say why the node is not ready; none if it is ready. */
   List<String> problems();
 
-  /** Those problems that the agent's tests of its own parts have found; absent on a node that has no such tests. */
+  /** Returns the failures that the agent's self-tests have found; empty on a node that has no such tests. */
   default Optional<List<String>> failures() {
     return Optional.empty();
   }
 
   Set<Pressure> pressures();
 
-  /** All that are here, in any order: the largest are reported. */
+  /** Returns all images on the node, in any order; only the largest are reported. */
   List<NodeImage> images();
 
   default List<HandlerFeatures> runtimeHandlers() {

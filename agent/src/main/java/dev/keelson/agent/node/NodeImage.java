@@ -5,7 +5,7 @@ import java.util.List;
 /**
  * An image on a node.
  *
- * @param names by which it is known, with digests first: {@code docker.io/library/nginx@sha256:…}, {@code …/nginx:1.27}
+ * @param names the image's names, with digests first: {@code docker.io/library/nginx@sha256:…}, {@code …/nginx:1.27}
  */
 public record NodeImage(List<String> names, long sizeBytes) {
   public NodeImage {

@@ -6,10 +6,10 @@ import java.util.Map;
 /**
  * The properties that a node reports about its machine.
  *
- * @param addresses its own, of its pods' host network, the usual one first
- * @param externalAddresses its public ones, which may be those of a router
+ * @param addresses the internal IPs, the primary one first
+ * @param externalAddresses the external IPs, which may belong to a router
  * @param capacity quantities by resource: cpu, memory, pods, ephemeral-storage
- * @param labels beside those that every node has
+ * @param labels the labels in addition to the standard ones
  * @param taints set only when the Node object is created
  * @param providerId the ID of the machine at its cloud provider; empty for none
  */
@@ -17,10 +17,10 @@ public record NodeInfo(String name, List<String> addresses, List<String> externa
     Map<String, String> capacity, Map<String, String> labels, List<InitialTaint> taints, String providerId,
     Machine machine) {
   /**
-   * What runs there.
+   * The machine's architecture and software.
    *
    * @param runtime name and version as {@code containerd://1.6.20}
-   * @param kubeletVersion the version of Kubernetes that this agent is as good as
+   * @param kubeletVersion the version of Kubernetes that this agent implements
    */
   public record Machine(String architecture, String kernelVersion, String osImage, String runtime,
       String kubeletVersion, long swapBytes) {

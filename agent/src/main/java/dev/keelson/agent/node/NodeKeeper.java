@@ -26,11 +26,13 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Writes one node's objects to the API. One thread at a time, unless a method says otherwise. */
+/**
+ * Writes one node's Node and Lease to the API. One "heartbeats" worker at a time runs {@link #reportDue} and owns the
+ * fields that are not volatile, except {@code lease}, which this object's lock guards.
+ */
 final class NodeKeeper {
   private static final Logger LOG = LoggerFactory.getLogger(NodeKeeper.class);
 
-  /** Leases of nodes are here. */
   static final String LEASE_NAMESPACE = "kube-node-lease";
 
   /** A renewal that is later than this may have been missed by the node controller. */
@@ -50,7 +52,7 @@ final class NodeKeeper {
   private volatile boolean changed;
   private volatile boolean present;
   private volatile String uid = "";
-  /** Of the Node when it was last read. */
+  /** The Node's resourceVersion when it was last read. */
   private String version = "";
 
   private boolean registered;
@@ -79,17 +81,17 @@ final class NodeKeeper {
     return registered;
   }
 
-  /** Whether it waits to see if another machine runs as this node. */
+  /** Whether the keeper waits to see if another machine runs as this node. */
   boolean isWaiting() {
     return incumbent.isUndecided();
   }
 
-  /** Any thread. */
+  /** Records that the Node has changed. Thread-safe. */
   void nodeChanged() {
     changed = true;
   }
 
-  /** Whatever is due: registration, the lease, the status. */
+  /** Registers the node, renews its lease and writes its status, as far as each is due. */
   void reportDue(HeartbeatPace current) {
     pace = current;
     if (uid.isEmpty()) {
@@ -132,7 +134,7 @@ final class NodeKeeper {
     return !isTakingOver;
   }
 
-  /** A node of this name that is there already is ours: we were started again. */
+  /** Creates the Node, or takes over an existing one, as after a restart of the agent. */
   private void register() {
     var now = clock.instant();
     var nodeReading = NodeReading.of(live.vitals());
@@ -193,11 +195,7 @@ final class NodeKeeper {
     }
   }
 
-  /**
-   * Writes the status if it has changed, differs from the API's, or was not written for long.
-   *
-   * @return whether the node still exists
-   */
+  /** Writes the status if it has changed, differs from the API's, or is due. Returns whether the Node exists. */
   private boolean report() {
     var now = clock.instant();
     var nodeReading = NodeReading.of(live.vitals());
@@ -216,14 +214,14 @@ final class NodeKeeper {
     return node.isPresent();
   }
 
-  /** To read the Node at each heartbeat doubles the requests, so in large numbers nodes do so only with a reason. */
+  /** Whether to read the Node. Reading at each heartbeat doubles the requests, so large clusters need a reason. */
   private boolean mayDiffer(Instant now) {
     boolean late = !now.isBefore(renewed.plus(pace.period()).plus(LATE));
     return late || (!live.isHollow()
         && (!pace.isLarge() || changed || !compared || !live.devices().get().equals(devices)));
   }
 
-  /** As with kubelet, a node that was deleted stays away until its agent is restarted. */
+  /** As with kubelet, a node that was deleted is not registered again until its agent is restarted. */
   private Optional<Node> find() {
     var name = live.info().name();
     var node = client.find(Node.TYPE, ObjectKey.of(name));
@@ -278,7 +276,7 @@ final class NodeKeeper {
     return NodeReport.status(live, nodeReading.images(), times.written(nodeReading.conditions(), now));
   }
 
-  /** Any thread. Does not wait for a report of the status, which a webhook or a disk may hold up. */
+  /** Renews the lease without waiting for a status report, which a webhook or a disk may hold up. Thread-safe. */
   void renewIfPresent() {
     if (present) {
       renew(false);
@@ -299,7 +297,7 @@ final class NodeKeeper {
       } else if (refused.reason() != Reason.CONFLICT) {
         throw refused;
       } else if (cached) {
-        renew(inBatch); // The answer to the last renewal was lost, or the store was restored.
+        renew(inBatch); // The response to the last renewal was lost, or the store was restored.
       }
     }
   }

@@ -10,14 +10,14 @@ import java.util.Set;
 /**
  * The changing part of a node's status at one moment.
  *
- * @param images the largest, in one order, however the runtime lists them: else each look would find a change
+ * @param images the largest images, sorted, so that the runtime's order does not look like a change
  */
 record NodeReading(
     List<String> problems, Optional<List<String>> failures, Set<Pressure> pressures, List<NodeImage> images) {
   /** Schedulers prefer nodes that have large images (kubelet's nodeStatusMaxImages). */
   private static final int IMAGES_MAX = 50;
 
-  /** Of one image. */
+  /** The most names that are reported for one image. */
   private static final int NAMES_MAX = 5;
 
   private static final Comparator<NodeImage> LARGEST_FIRST = Comparator.comparingLong(NodeImage::sizeBytes).reversed()
@@ -40,7 +40,7 @@ record NodeReading(
     return new NodeReading(nodeHealth.problems(), nodeHealth.failures(), nodeHealth.pressures(), nodeHealth.images());
   }
 
-  /** In kubelet's order, with Ready last: scripts rely on that. */
+  /** Returns the conditions in kubelet's order, with Ready last: scripts rely on that. */
   List<Condition> conditions() {
     var conditions = new ArrayList<Condition>();
     for (var pressure : Pressure.values()) {

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Writes a Node object as kubelet does. */
+/** Builds a Node object as kubelet does. */
 final class NodeReport {
   /** Sorted. The scheduler and the API server let a pod use such a feature only on nodes that declare it. */
   private static final List<String> DECLARED_FEATURES = List.of("InPlacePodLevelResourcesVerticalScaling",
@@ -22,7 +22,6 @@ final class NodeReport {
 
   private NodeReport() {}
 
-  /** The object to register. */
   static Node node(LiveNode live, NodeStatus status) {
     var node = Node.create();
     node.editMetadata().setName(live.info().name()).setLabels(labels(live.info()))
@@ -39,7 +38,7 @@ final class NodeReport {
     }
   }
 
-  /** In one order, so that two reports of the same are equal. */
+  /** Returns the labels sorted, so that two reports with the same content are equal. */
   static Map<String, String> labels(NodeInfo info) {
     var labels = new TreeMap<>(info.labels());
     var architecture = info.machine().architecture();
@@ -48,11 +47,6 @@ final class NodeReport {
     return labels;
   }
 
-  /**
-   * Its status.
-   *
-   * @param conditions as they are written
-   */
   static NodeStatus status(LiveNode live, List<NodeImage> images, List<NodeCondition> conditions) {
     var status = NodeStatus.empty();
     status.editCapacity().texts().putAll(live.capacityNow());

@@ -11,9 +11,9 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Probes another node for a server that gets no response from it. Any thread; blocks.
+ * Probes another node for a server that gets no response from it. Thread-safe; blocks.
  *
- * @param nodes of the cluster; no other address is ever probed
+ * @param nodes the nodes of the cluster; no other address is ever probed
  * @param suspected is notified first, because this agent may be using an API server on that node
  */
 public record PeerProbes(String self, Supplier<List<Node>> nodes,

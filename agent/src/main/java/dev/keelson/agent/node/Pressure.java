@@ -23,7 +23,7 @@ public enum Pressure {
     this.enoughMessage = enoughMessage;
   }
 
-  /** The type of the node's condition. */
+  /** Returns the type of the node's condition. */
   public String condition() {
     return condition;
   }

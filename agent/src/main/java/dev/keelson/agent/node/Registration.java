@@ -1,8 +1,8 @@
 package dev.keelson.agent.node;
 
-/** Decides whether a machine may be the node of its name. Called by one thread at a time. */
+/** Decides whether a machine may register under its node name. Only the node's {@link NodeKeeper} calls it. */
 public interface Registration {
-  /** For hollow nodes, which have no files. */
+  /** Always allows registration, for hollow nodes, which have no files. */
   Registration ALWAYS = new Registration() {
     @Override
     public boolean isRemoved() {
@@ -27,15 +27,15 @@ public interface Registration {
   /** Whether {@code keelson remove} has taken this machine out. May query the API. */
   boolean isRemoved();
 
-  /** The machine is the Node with this UID. */
+  /** Records that the machine is the Node with this UID. */
   void registered(String uid);
 
-  /** The machine was removed, and another one has joined under its name. */
+  /** Called when the machine was removed, and another has joined under its name. */
   void replaced();
 
   /** Whether an interface of this machine has the address. */
   boolean hasAddress(String address);
 
-  /** Another machine runs as this node, at that address. */
+  /** Called when another machine, at that address, runs as this node. */
   void duplicated(String node, String address);
 }

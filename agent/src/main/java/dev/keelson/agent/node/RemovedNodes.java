@@ -15,7 +15,7 @@ public record RemovedNodes(ApiClient client) {
   /** Keeps the ConfigMap below its limit of 1 MiB even with the longest names. The oldest entries are dropped. */
   private static final int ENTRIES_MAX = 3_000;
 
-  /** For administrators. May be repeated. */
+  /** Records a removed machine. Idempotent; needs an administrator's permissions. */
   public void add(String id, String name, Instant now) {
     map().create();
     var patch = ConfigMap.empty();

@@ -6,8 +6,8 @@ import dev.keelson.orchestrator.view.MapView;
 import java.util.Map;
 
 /**
- * The capacity and allocatable resources in a node's status. The agent decides about its own, such as cpu and those of
- * device plugins. What others add to the capacity is kept and becomes allocatable, as with kubelet.
+ * Reconciles the capacity and allocatable resources in a node's status. The agent sets its own resources, such as cpu
+ * and those of device plugins. What others add to the capacity is kept and becomes allocatable, as with kubelet.
  */
 public final class ReportedResources {
   private ReportedResources() {}

@@ -11,14 +11,17 @@ import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Keeps the UID of a machine's Node in its data directory, and looks for it among the {@link RemovedNodes}. */
+/**
+ * Stores the UID of a machine's Node in its data directory, and looks for it among the {@link RemovedNodes}. Only the
+ * "heartbeats" worker uses an instance.
+ */
 public final class StoredRegistration implements Registration {
   public static final String UID_FILE = "node-uid";
-  /** Exists once the agent has noticed its removal, for commands that run on the machine. */
+  /** A file that exists once the agent has noticed its removal, for commands that run on the machine. */
   public static final String REMOVED_FILE = "removed";
   public static final String REMOVED = "this machine was removed from its cluster with \"keelson remove\"; run"
       + " \"keelson reset\" on it, after which it can join again";
-  /** Holds the refusal of a cloned disk, which would otherwise take over when the original is briefly cut off. */
+  /** A file that keeps a cloned disk from starting; the clone would take over when the original is briefly cut off. */
   public static final String CLONED_FILE = "cloned";
   private static final Pattern ORIGINAL = Pattern.compile("running as (\\S+) ");
   private static final Logger LOG = LoggerFactory.getLogger(StoredRegistration.class);
@@ -83,13 +86,13 @@ public final class StoredRegistration implements Registration {
     exit.accept(new IOException(cloned(node, address)));
   }
 
-  /** The refusal of a machine that has the credentials of another one, which still runs. */
+  /** Returns the error for a machine that has the credentials of another one, which still runs. */
   public static String cloned(String name, String address) {
     return "another machine is running as " + name + " (" + address + "), so this disk is probably a clone of its"
         + " disk: run \"keelson reset\" here, and join under another name; to replace that machine, turn it off first";
   }
 
-  /** The name of the original, if the agent with this data directory has refused to run as its clone. */
+  /** Returns the name of the original, if the agent with this data directory has refused to run as its clone. */
   public static Optional<String> refusedAsCloneOf(Path data) throws IOException {
     var refusal = data.resolve(CLONED_FILE);
     if (!Files.exists(refusal)) {
@@ -100,7 +103,7 @@ public final class StoredRegistration implements Registration {
     return Optional.of(name.find() ? name.group(1) : "the original");
   }
 
-  /** A full disk must not keep a node from reporting that. */
+  /** Only logs a failure, so that a node with a full disk can still report its disk pressure. */
   private void write(String file, String line) {
     try {
       Files.writeString(data.resolve(file), line + "\n");

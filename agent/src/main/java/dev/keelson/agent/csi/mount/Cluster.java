@@ -17,14 +17,14 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** Reads the objects of the API that a mount needs. Throws what {@link ApiClient} throws. */
+/** Reads the API objects that a mount needs. Throws what {@link ApiClient} throws. */
 record Cluster(ApiClient client, ReferencedObjects objects, String node) {
   DriverSettings settings(String driver) throws InterruptedException {
     return new DriverSettings(driver, objects.object(CSIDriver.TYPE, ObjectKey.of(driver))
         .map(CSIDriver::spec).orElse(CSIDriverSpec.ABSENT));
   }
 
-  /** The volume's VolumeAttachment, unless that is being deleted; never a cached one. */
+  /** Reads the volume's VolumeAttachment, bypassing the cache; empty if it is missing or being deleted. */
   Optional<VolumeAttachment> attachment(VolumeId volume) {
     try {
       return Optional.of(client.get(VolumeAttachment.TYPE, ObjectKey.of(volume.attachmentName(node))))
@@ -43,7 +43,7 @@ record Cluster(ApiClient client, ReferencedObjects objects, String node) {
     return client.get(Node.TYPE, ObjectKey.of(node)).status().volumesAttached().find(volume.uniqueName()).isPresent();
   }
 
-  /** The content of the Secret, or none if the reference is not set; {@code field} is for the error. */
+  /** Returns the Secret's data, or none if the reference is not set; {@code field} is for the error. */
   Map<String, String> secret(SecretReference reference, String field) throws CsiFailure, InterruptedException {
     var content = new HashMap<String, String>();
     if (!reference.name().isEmpty()) {

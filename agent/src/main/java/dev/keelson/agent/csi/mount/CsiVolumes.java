@@ -21,8 +21,8 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
 /**
- * The volumes of drivers that this node's pods use. Callers say what they want, and workers do it in the background,
- * so only the methods named {@code await...} wait for a driver. Any thread.
+ * Mounts and unmounts the CSI volumes of this node's pods. Callers set the desired state and a worker for each volume
+ * reconciles it, so only the {@code await...} methods wait for a driver. Thread-safe.
  */
 public final class CsiVolumes implements AutoCloseable {
   private final Services services;
@@ -103,10 +103,10 @@ public final class CsiVolumes implements AutoCloseable {
   }
 
   /**
-   * Has a volume mounted or, if it is mounted, expanded and published again as needed.
+   * Requests that a volume be mounted or, if it is mounted, expanded and republished as needed.
    *
-   * @param starting whether the pod is going to wait for it, as opposed to having it already
-   * @return where the volume is going to be
+   * @param starting whether the pod will wait for the volume, as opposed to using it already
+   * @return the path where the volume will be mounted
    */
   public Path request(PodVolume volume, boolean starting) throws CsiFailure {
     var publication = volume.publication();
@@ -137,7 +137,7 @@ public final class CsiVolumes implements AutoCloseable {
     return find(podUid, name, use -> use.starting && use.mounted).isPresent();
   }
 
-  /** The driver of a pod's volume, if that has been requested. */
+  /** Returns the driver of a pod's volume, if the volume has been requested. */
   public Optional<String> driver(String podUid, String name) {
     return find(podUid, name, _ -> true).map(publication -> publication.volume().driver());
   }
@@ -153,7 +153,7 @@ public final class CsiVolumes implements AutoCloseable {
     }
   }
 
-  /** Waits for those of a pod's volumes with these names that were requested. Their failures are recorded as events. */
+  /** Waits until the named volumes, as far as requested, are mounted. Failures are recorded as events. */
   public void awaitMounted(String podUid, Collection<String> names, Duration limit)
       throws CsiFailure, InterruptedException {
     synchronized (lock) {
@@ -189,7 +189,7 @@ public final class CsiVolumes implements AutoCloseable {
     }
   }
 
-  /** Ends {@link #awaitMounted} for a pod that is not going to start. A {@link #release} must follow. */
+  /** Aborts {@link #awaitMounted} for a pod that is not going to start. A {@link #release} must follow. */
   public void abandon(String podUid) {
     synchronized (lock) {
       abandoned.add(podUid);
@@ -200,10 +200,10 @@ public final class CsiVolumes implements AutoCloseable {
   }
 
   /**
-   * Has a pod's volumes unpublished, with retries until that succeeds.
+   * Requests that a pod's volumes be unpublished, with retries until that succeeds.
    *
-   * @return whether there is none, so that the pod's directory can be deleted
-   * @throws IOException if that directory has something that may be a driver's data
+   * @return whether none is left, so that the pod's directory can be deleted
+   * @throws IOException if that directory contains what may be a driver's data
    */
   public boolean release(String podUid) throws IOException {
     synchronized (lock) {
@@ -244,7 +244,7 @@ public final class CsiVolumes implements AutoCloseable {
     }
   }
 
-  /** The usage of all mounted volumes whose drivers report it, by the pod's uid and the volume's name. */
+  /** Returns the usage of all mounted volumes whose drivers report it, by the pod's uid and the volume's name. */
   public Map<String, Map<String, VolumeStats>> statistics() {
     List<PodVolume> mounted;
     synchronized (lock) {
@@ -260,7 +260,7 @@ public final class CsiVolumes implements AutoCloseable {
     return byPod;
   }
 
-  /** Volumes stay mounted. */
+  /** Stops the workers. Volumes stay mounted. */
   @Override
   public void close() {
     drivers().close();

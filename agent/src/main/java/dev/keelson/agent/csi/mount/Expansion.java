@@ -20,7 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** The node's part in the expansion of one published volume, after the driver's resizer has done its own. */
+/** Expands one volume on the node, after the driver's external resizer has finished. Used by the volume's worker. */
 final class Expansion {
   private static final String STORAGE = "storage";
   private static final String PENDING = "NodeResizePending";
@@ -30,7 +30,7 @@ final class Expansion {
   private static final Set<String> CONDITIONS =
       Set.of("Resizing", "FileSystemResizePending", "ControllerResizeError", ERROR);
 
-  /** The same request would fail again, so the resizer has to try another size. */
+  /** With these codes the same request would fail again, so the resizer has to try another size. */
   private static final Set<Code> INFEASIBLE = Set.of(Code.INVALID_ARGUMENT, Code.OUT_OF_RANGE, Code.NOT_FOUND);
 
   private final Services services;

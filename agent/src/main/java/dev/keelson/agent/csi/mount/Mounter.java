@@ -18,8 +18,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The operations on one volume, and what is known about its mounts. One thread at a time; every method may block for
- * as long as a driver or a file server does.
+ * Stages, publishes and unmounts one volume, and tracks its mounts. Used by the volume's worker; every method may block
+ * for as long as a driver or a file server does.
  *
  * <p>A mount is <em>possible</em> from just before the driver is asked for it until the driver has undone it, or has
  * refused the only request with a final error. It is <em>confirmed</em> once the driver has reported success to this
@@ -32,7 +32,7 @@ final class Mounter {
   private final Set<Staging> possibleStagings = new HashSet<>();
   private final Set<Publication> possiblePublications = new HashSet<>();
 
-  /** With the uid of the VolumeAttachment: a volume that was detached by force has to be staged again. */
+  /** The UID of each staging's VolumeAttachment: a volume that was detached by force must be staged again. */
   private final Map<Staging, String> confirmedStagings = new HashMap<>();
   private final Set<Publication> confirmedPublications = new HashSet<>();
   private boolean migrated;
@@ -76,13 +76,13 @@ final class Mounter {
     possiblePublications.add(publication);
   }
 
-  /** The part in which the last {@link #mount} has ended. */
+  /** Returns the step at which the last {@link #mount} ended. */
   Step step() {
     return step;
   }
 
   /**
-   * Does what is missing or due.
+   * Stages, publishes and expands the volume as needed.
    *
    * @param starting whether the pod waits for the volume; otherwise its containers may be using it
    */
@@ -160,7 +160,7 @@ final class Mounter {
       return;
     }
     step = Step.STAGE;
-    // The record of a block device's staging also says whose device the links of pods are.
+    // A block device always needs the staging record, which maps the pods' links to the volume.
     if (!requests.isStaged() && !staging.block()) {
       return;
     }
@@ -202,7 +202,7 @@ final class Mounter {
     void run() throws IOException;
   }
 
-  /** If a driver has left something behind despite its error, it is asked to remove that later. */
+  /** Returns false if the driver left something behind despite its error; it is asked to remove that later. */
   private static boolean succeeds(Deletion deletion) {
     try {
       deletion.run();
@@ -221,7 +221,7 @@ final class Mounter {
     }
   }
 
-  /** Needs no driver for a volume that was never published, and never needs the API. */
+  /** Unpublishes without using the API. Needs no driver if the volume was never published. */
   void unpublish(Publication publication) throws CsiFailure, IOException {
     confirmedPublications.remove(publication);
     if (possiblePublications.contains(publication)) {
@@ -234,7 +234,7 @@ final class Mounter {
     }
   }
 
-  /** For a volume that is no longer published. */
+  /** Unstages the volume, which must no longer be published. */
   void unstage() throws CsiFailure, IOException {
     confirmedStagings.clear();
     for (var staging : List.copyOf(possibleStagings)) {

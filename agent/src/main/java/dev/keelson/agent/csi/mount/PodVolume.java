@@ -13,20 +13,20 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A driver's volume as a pod asks for it.
+ * A CSI volume as a pod specifies it.
  *
- * @param name in the pod's spec
+ * @param name the volume's name in the pod's spec
  * @param ephemeral whether it is a pod's own {@code csi} volume, which is neither attached nor staged
  */
 public record PodVolume(Pod pod, String name, CsiVolume volume, Optional<PersistentVolumeClaim> claim,
     boolean ephemeral, boolean readOnly) {
-  /** For a PersistentVolume; {@code readOnly} is what the pod asks for. */
+  /** Describes a PersistentVolume; {@code readOnly} is the setting in the pod's spec. */
   public static PodVolume claimed(Pod pod, String name, CsiVolume volume, PersistentVolumeClaim claim,
       boolean readOnly) {
     return new PodVolume(pod, name, volume, Optional.of(claim), false, readOnly || volume.csi().readOnly());
   }
 
-  /** For an item of the pod's {@code volumes} that has {@code csi} or a type that is translated to CSI. */
+  /** Describes an item of the pod's {@code volumes} that has {@code csi} or a type that is translated to CSI. */
   public static PodVolume inline(Pod pod, Volume item) {
     var name = item.name();
     var translated = CsiVolume.inline(item, pod.namespace());

@@ -23,7 +23,7 @@ import java.util.Arrays;
  * refuses to delete a mount point, and a directory in which a driver has left data.
  */
 record Records(Layout layout, String node) {
-  /** Besides kubelet's keys: a restarted agent must know the node's {@code volumesInUse} without the API. */
+  /** A key that kubelet lacks. A restarted agent needs it to rebuild {@code volumesInUse} without the API. */
   static final String ATTACHED = "attachRequired";
 
   void write(Staging staging, String name, boolean attached) throws IOException {
@@ -87,7 +87,7 @@ record Records(Layout layout, String node) {
   }
 
   /**
-   * For a pod without known publications: deletes what a crash has left half written or half deleted.
+   * Deletes what a crash has left half written or half deleted for a pod without known publications.
    *
    * @throws IOException if something is left that may be a driver's data
    */

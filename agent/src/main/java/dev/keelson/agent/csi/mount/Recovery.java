@@ -15,7 +15,7 @@ import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Reads what an earlier agent may have mounted. It touches no mount point, whose server may be gone. */
+/** Finds at startup what an earlier agent may have mounted. Touches no mount point, whose server may be gone. */
 final class Recovery {
   private static final Logger LOG = LoggerFactory.getLogger(Recovery.class);
 
@@ -23,7 +23,7 @@ final class Recovery {
   final List<Staging> stagings = new ArrayList<>();
   final Set<VolumeId> attached = new HashSet<>();
 
-  /** Not loaded on a node without such volumes. */
+  /** A lazy holder: a node without CSI volumes never loads it. */
   private static final class Format {
     static final ObjectMapper JSON = new ObjectMapper();
 
@@ -60,7 +60,7 @@ final class Recovery {
         throw new IOException("it has no valid driverName and volumeHandle");
       }
       if (!record.has(Records.ATTACHED)) {
-        return Optional.empty(); // of a kubelet that shares the machine
+        return Optional.empty(); // written by a kubelet that shares the machine
       }
       if (record.path(Records.ATTACHED).asBoolean()) {
         attached.add(volume);

@@ -4,25 +4,25 @@ import dev.keelson.base.time.Backoff;
 import java.time.Duration;
 import java.time.Instant;
 
-/** When an operation is due. Guarded by {@link CsiVolumes}. */
+/** Tracks when an operation is due, with back-off. Guarded by the lock of {@link CsiVolumes}. */
 final class Schedule {
   static final Backoff RETRY = new Backoff(Duration.ofMillis(500), Duration.ofSeconds(30));
 
   private Instant due = Instant.MAX;
   private int failures;
 
-  /** {@link Instant#MAX} if nothing is due. */
+  /** Returns {@link Instant#MAX} if nothing is due. */
   Instant due() {
     return due;
   }
 
-  /** Something has changed that may let it succeed, so the back-off ends. */
+  /** Makes the operation due now and resets the back-off, after a change that may let it succeed. */
   void now() {
     due = Instant.MIN;
     failures = 0;
   }
 
-  /** Keeps a back-off. */
+  /** Makes the operation due now, unless it is backing off. */
   void soon() {
     if (failures == 0) {
       due = Instant.MIN;
@@ -43,7 +43,7 @@ final class Schedule {
     return failures == 1;
   }
 
-  /** Keeps a request that came during the attempt. */
+  /** Makes the operation due at this time at the latest. A request made during the attempt stays due earlier. */
   void notAfter(Instant time) {
     due = due.isBefore(time) ? due : time;
   }

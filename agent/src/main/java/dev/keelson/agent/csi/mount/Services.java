@@ -3,7 +3,7 @@ package dev.keelson.agent.csi.mount;
 import dev.keelson.agent.csi.CsiDrivers;
 import java.time.InstantSource;
 
-/** What the operations on all volumes share. */
+/** The dependencies that the operations on all volumes share. */
 record Services(CsiDrivers drivers, Cluster cluster, Records records, VolumeHost host, InstantSource clock) {
   Layout layout() {
     return records.layout();

@@ -1,7 +1,7 @@
 package dev.keelson.agent.csi.mount;
 
 /**
- * The place of a volume on the node: all that is needed to unstage it.
+ * Identifies a volume's staging mount on the node, with all that is needed to unstage it.
  *
  * @param device the name of the PersistentVolume if it is a raw block device; otherwise empty
  */

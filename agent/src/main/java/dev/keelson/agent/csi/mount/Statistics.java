@@ -16,7 +16,7 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Queries drivers for the usage of their volumes. Any thread. */
+/** Queries drivers for the usage of their volumes. Thread-safe; each query runs on a thread "volume statistics". */
 final class Statistics {
   private static final Logger LOG = LoggerFactory.getLogger(Statistics.class);
 
@@ -28,7 +28,7 @@ final class Statistics {
     this.cache = new StatisticsCache<>(services.clock(), query -> Threads.start("volume statistics", query));
   }
 
-  /** The latest results for these volumes; all others are forgotten. */
+  /** Returns the latest results for these volumes, and forgets all others. */
   Map<Publication, VolumeStats> of(Collection<PodVolume> volumes) {
     var queries = new HashMap<Publication, Supplier<Optional<VolumeStats>>>();
     volumes.forEach(volume -> queries.put(volume.publication(), () -> query(volume)));

@@ -12,8 +12,8 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * Runs queries for the usage of volumes, which may block: only for scrapes, once a minute at most, and one at a time
- * for each volume. Any thread.
+ * Caches the usage of volumes. A query may block, so each runs on its own thread: only on a scrape, at most once a
+ * minute, and one at a time per volume. Thread-safe.
  *
  * @param <K> identifies a volume
  */
@@ -28,7 +28,7 @@ public final class StatisticsCache<K> {
   private final Function<Runnable, Thread> startThread;
   private final Map<K, VolumeStats> results = new ConcurrentHashMap<>();
 
-  /** {@link Instant#MAX} while a query runs. */
+  /** When each volume is next queried; {@link Instant#MAX} while a query runs. */
   private final Map<K, Instant> due = new ConcurrentHashMap<>();
 
   public StatisticsCache(InstantSource clock, Function<Runnable, Thread> startThread) {
@@ -36,7 +36,7 @@ public final class StatisticsCache<K> {
     this.startThread = startThread;
   }
 
-  /** The latest results of these queries; all others are forgotten. */
+  /** Returns the latest results of these queries, and forgets all others. */
   public Map<K, VolumeStats> of(Map<K, Supplier<Optional<VolumeStats>>> queries) {
     var end = clock.instant().plus(WAIT);
     try {

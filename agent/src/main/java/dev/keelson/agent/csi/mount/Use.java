@@ -5,7 +5,7 @@ import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
 
-/** One pod's use of a volume: what the pod wants, and how far the worker has got. Guarded by {@link CsiVolumes}. */
+/** The desired and actual state of one pod's use of a volume. Guarded by the lock of {@link CsiVolumes}. */
 final class Use {
   final Publication publication;
   final Schedule schedule = new Schedule();
@@ -13,13 +13,13 @@ final class Use {
   /** The volume's names in the pod's spec, which may list a claim more than once. */
   final Set<String> names = new HashSet<>();
 
-  /** Empty for what an earlier agent has published, until the pod is known. */
+  /** The volume as the pod specifies it; empty for an earlier agent's mount until the pod is known. */
   Optional<PodVolume> wanted = Optional.empty();
 
-  /** Whether the pod has asked for the volume in order to start. Otherwise it had it before this agent began. */
+  /** Whether the pod has requested the volume in order to start, as opposed to having it from an earlier agent. */
   boolean starting;
 
-  /** Whether the driver has published it for this agent; if {@link #starting}, since the pod has asked. */
+  /** Whether the driver has published the volume for this agent; if {@link #starting}, since the pod's request. */
   boolean mounted;
 
   /** Whether the pod is done with it. */

@@ -6,14 +6,14 @@ import dev.keelson.orchestrator.types.core.v1.Pod;
 import dev.keelson.orchestrator.types.storage.v1.TokenRequest;
 import java.time.Duration;
 
-/** What the volumes of drivers need from the rest of the agent. Called by many threads. */
+/** What CSI volumes need from the rest of the agent. Called by many threads. */
 public interface VolumeHost extends EventRecorder {
-  /** The status of a TokenRequest for the pod; {@code request} is an item of a CSIDriver's {@code tokenRequests}. */
+  /** Requests a token for the pod; {@code request} is an item of a CSIDriver's {@code tokenRequests}. */
   TokenRequestStatus token(Pod pod, TokenRequest request);
 
-  /** For the metrics; {@code operation} is kubelet's name, such as {@code volume_mount}. */
+  /** Records a metric; {@code operation} is kubelet's name, such as {@code volume_mount}. */
   void finished(String operation, String driver, boolean succeeded, Duration took);
 
-  /** The last volume of a released pod is unpublished. Must not block. */
+  /** Called when the last volume of a released pod is unpublished. Must not block. */
   void released(String podUid);
 }

@@ -4,7 +4,7 @@ import dev.keelson.orchestrator.volume.CsiVolume;
 
 /** A volume as its driver knows it. */
 record VolumeId(String driver, String handle) {
-  /** A pod's own {@code csi} volume gets a handle from the node. */
+  /** Returns the ID of an inline {@code csi} volume, whose handle the node generates. */
   static VolumeId ephemeral(String driver, String podUid, String name) {
     return new VolumeId(driver, "csi-" + CsiVolume.sha256(podUid + name));
   }
@@ -17,7 +17,7 @@ record VolumeId(String driver, String handle) {
     return CsiVolume.attachmentName(driver, handle, node);
   }
 
-  /** A handle may contain any characters. */
+  /** Returns a hash, because a handle may contain any characters. */
   String directoryName() {
     return CsiVolume.sha256(handle);
   }

@@ -56,7 +56,7 @@ final class VolumeWorker {
     this.unstaged = unstaged;
   }
 
-  /** The caller holds the lock, and has changed a schedule. */
+  /** Wakes or starts the worker after a schedule has changed. The caller holds the lock. */
   void wake() {
     if (worker.isPresent()) {
       worker.get().wake();
@@ -66,7 +66,7 @@ final class VolumeWorker {
     lock.notifyAll();
   }
 
-  /** Ends all back-offs, and unstages a volume without uses. The caller holds the lock. */
+  /** Resets all back-offs, and unstages a volume without uses. The caller holds the lock. */
   void retryNow() {
     uses.stream().filter(use -> use.released || use.wanted.isPresent()).forEach(use -> use.schedule.now());
     unstaging.now();
@@ -193,7 +193,7 @@ final class VolumeWorker {
     return failure;
   }
 
-  /** Returns why it has failed. Whatever fails, even unexpectedly, is a failure of this volume and of nothing else. */
+  /** Runs the operation and returns its error, if any. Even an unexpected exception affects only this volume. */
   private static Optional<String> attempt(Operation operation) {
     try {
       operation.run();

@@ -14,19 +14,22 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Which containers have which devices of plugins. The methods that throw {@link AllocationFailure} block. */
+/**
+ * Tracks which containers have which devices of device plugins. Thread-safe, if only one thread at a time acts for a
+ * pod. The methods that throw {@link AllocationFailure} block.
+ */
 public final class Allocations {
   private final DevicePlugins plugins;
   private final Checkpoint checkpoint;
   private final Allocator allocator;
   private final InstantSource clock;
   private final Set<String> formerPods;
-  /** By uid, the requests of the pods that wait for devices. */
+  /** The requests of the pods that wait for devices, by pod UID. */
   private final Map<String, List<Request>> waiting = new ConcurrentHashMap<>();
-  /** By uid, when a pod first failed to get devices although their plugin was there. */
+  /** When each pod first failed to get devices from a registered plugin, by pod UID. */
   private final Map<String, Instant> failingSince = new ConcurrentHashMap<>();
 
-  /** @param directory of the checkpoint; created with the first allocation */
+  /** @param directory the checkpoint's directory, which is created with the first allocation */
   public Allocations(Path directory, DevicePlugins plugins, InstantSource clock) throws IOException {
     this.plugins = plugins;
     this.checkpoint = new Checkpoint(directory);
@@ -36,7 +39,7 @@ public final class Allocations {
     checkpoint.all().map(Allocation::resource).forEach(plugins::remember);
   }
 
-  /** Takes over the devices of a running container, if the checkpoint lacks them. Before any pod is admitted. */
+  /** Records a running container's devices if the checkpoint lacks them. Must precede the admission of any pod. */
   public void recover(String podUid, String container, String resource, List<String> ids) {
     if (checkpoint.of(podUid).stream().noneMatch(each -> each.isOf(container, resource))) {
       checkpoint.putInMemory(podUid, new Allocation(container, resource, ids, false, false, DeviceEdits.NONE));
@@ -44,15 +47,15 @@ public final class Allocations {
     }
   }
 
-  /** Those for the resources of plugins. */
+  /** Returns the pod's requests for resources of device plugins. */
   List<Request> requests(Pod pod) {
     return plugins.isEmpty() ? List.of()
         : Request.of(pod).stream().filter(request -> plugins.find(request.resource()).isPresent()).toList();
   }
 
   /**
-   * Before each sandbox of a pod. Even a pod that has devices waits for their plugins, because after a reboot the
-   * devices may not be set up yet. Those that are no longer healthy are replaced.
+   * Allocates a pod's devices; called before each sandbox is created. Even a pod that has devices waits for their
+   * plugins, because after a reboot the devices may not be set up yet. Devices that are no longer healthy are replaced.
    */
   public void allocate(Pod pod) throws AllocationFailure, InterruptedException {
     var requests = requests(pod);
@@ -83,7 +86,7 @@ public final class Allocations {
     }
   }
 
-  /** Before each start of a container. It needs a plugin only if that asked to be called, or nothing is recorded. */
+  /** Returns a starting container's devices. Needs the plugin only for PreStartContainer or a missing allocation. */
   public List<Allocation> beforeStart(Pod pod, String container) throws AllocationFailure, InterruptedException {
     var uid = pod.uid();
     var requests = requests(pod);
@@ -106,7 +109,7 @@ public final class Allocations {
     return checkpoint.of(podUid);
   }
 
-  /** For a pod whose containers have stopped for good. */
+  /** Releases the devices of a terminated pod. */
   public void release(String podUid) {
     checkpoint.remove(podUid);
     waiting.remove(podUid);
@@ -118,7 +121,7 @@ public final class Allocations {
     formerPods.stream().filter(uid -> !known.contains(uid)).forEach(this::release);
   }
 
-  /** Takes this node as the API has it now. */
+  /** Handles an update of this node's Node object. */
   public void nodeChanged(Node node) {
     plugins.forgetExpired(node, name -> checkpoint.all().anyMatch(each -> each.resource().equals(name))
         || waiting.values().stream().flatMap(List::stream).anyMatch(each -> each.resource().equals(name)));

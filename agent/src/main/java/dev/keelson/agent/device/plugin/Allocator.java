@@ -14,12 +14,12 @@ import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Stream;
 
-/** Chooses the devices of a container, has their plugin allocate them, and records that. Blocks. */
+/** Chooses a container's devices, allocates them through their plugin, and records them. Thread-safe; blocks. */
 final class Allocator {
   private final DevicePlugins plugins;
   private final Checkpoint checkpoint;
   private final InstantSource clock;
-  /** By resource. Plugins also rely on it: kubelet never allocates concurrently. */
+  /** One lock per resource. Plugins rely on it too, because kubelet never allocates concurrently. */
   private final Map<String, Lock> locks = new ConcurrentHashMap<>();
   private final Timer durations = new Timer("kubelet_device_plugin_alloc_duration_seconds",
       "Duration of Allocate calls to device plugins.", Timer.USUAL, "resource_name");
@@ -35,7 +35,7 @@ final class Allocator {
         .findFirst();
   }
 
-  /** Returns the resource, if its plugin is there. */
+  /** Returns the resource, if its plugin is registered. */
   Resource require(String name) throws AllocationFailure {
     return plugins.find(name).filter(resource -> resource.plugin().isPresent()).orElseThrow(() ->
         AllocationFailure.temporary("the device plugin of " + name + " is not registered; check that it runs on this"
@@ -65,7 +65,7 @@ final class Allocator {
     }
   }
 
-  /** First the pod's own devices that no other container needs meanwhile, then the preferred ones, then any. */
+  /** Chooses the pod's own devices that no concurrent container needs, then the plugin's preferred ones, then any. */
   private List<String> choose(Resource resource, String podUid, Request request, List<Request> all)
       throws AllocationFailure {
     var name = resource.name();

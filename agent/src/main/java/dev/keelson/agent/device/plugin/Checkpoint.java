@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The allocations of a node, in memory and in one file for each pod. One thread at a time changes those of a pod. */
+/** A node's allocations, in memory and in one file per pod. Thread-safe if each pod has one writer at a time. */
 final class Checkpoint {
   private static final Logger LOG = LoggerFactory.getLogger(Checkpoint.class);
 
@@ -60,7 +60,7 @@ final class Checkpoint {
     pods.put(podUid, pod);
   }
 
-  /** For an allocation that the runtime has recorded. */
+  /** Adds an allocation without writing it, because the runtime has recorded it. */
   void putInMemory(String podUid, Allocation allocation) {
     pods.put(podUid, with(podUid, allocation));
   }

@@ -13,7 +13,7 @@ import java.util.Optional;
  */
 public record DeviceAdmission(Allocations allocations) {
   /**
-   * The message with which the pod is rejected; empty if it is admitted.
+   * Returns the message with which the pod is rejected; empty if it is admitted.
    *
    * @param running the node's other pods that have not terminated
    */
@@ -33,7 +33,7 @@ public record DeviceAdmission(Allocations allocations) {
     return Optional.empty();
   }
 
-  /** The node for the other checks: without the resources that {@link #refusal} decides about. */
+  /** Returns the node for the other admission checks, without the resources that {@link #refusal} checks. */
   public Node remainder(Node node, Pod pod) {
     var decided = resources(pod).stream().filter(resource -> !resource.expired()).map(Resource::name).toList();
     if (decided.isEmpty()) {

@@ -23,7 +23,7 @@ public record DeviceHealth(Allocations allocations) {
     }
   }
 
-  /** A terminated pod has no devices, but their last health may explain why it failed. */
+  /** Keeps the last health of a terminated pod's devices, because it may explain why the pod failed. */
   public static void keep(PodStatus status, PodStatus before) {
     for (var former : before.containerStatuses()) {
       if (former.hasAllocatedResourcesStatus()) {

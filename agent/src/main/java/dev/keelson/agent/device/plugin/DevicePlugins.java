@@ -27,12 +27,12 @@ import org.slf4j.LoggerFactory;
 /**
  * The registered device plugins of a node, and the devices that they list.
  *
- * <p>Any thread. The monitor guards every change; readers use an immutable snapshot and never block. Each plugin has a
+ * <p>Thread-safe. The monitor guards every change; readers use an immutable snapshot and never block. Each plugin has a
  * thread that receives its device lists. The worker "device timer" ends grace periods and runs the listeners. Neither a
  * call to a plugin nor a listener runs under the monitor.
  */
 public final class DevicePlugins implements PluginHandler, AutoCloseable {
-  /** The type with which they register in the plugin registry. */
+  /** The type with which device plugins register in the plugin registry. */
   public static final String PLUGIN_TYPE = "DevicePlugin";
 
   private static final Logger LOG = LoggerFactory.getLogger(DevicePlugins.class);
@@ -49,26 +49,26 @@ public final class DevicePlugins implements PluginHandler, AutoCloseable {
       .atMostEvery(NOTICE_PAUSE).build(this::notifyListeners);
   private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
 
-  /** The snapshot, by name. */
+  /** An immutable snapshot of the resources, by name. */
   private volatile Map<String, Resource> resources = Map.of();
-  /** By resource, the instance that registered last. It may not have listed its devices yet. */
+  /** The plugin instance that registered last, by resource. It may not have listed its devices yet. */
   private final Map<String, PluginConnection> connections = new HashMap<>();
-  /** By resource, the end of its grace period. */
+  /** The timers that end grace periods, by resource. */
   private final Map<String, Worker.Timer> expiries = new HashMap<>();
   private boolean closed;
 
   /**
    * The limits of waiting for plugins.
    *
-   * @param call how long a plugin may take to answer
+   * @param call how long a plugin may take to respond
    * @param grace how long the devices of a stopped plugin stay in the node's capacity
    */
   public record Timeouts(Duration call, Duration grace) {
-    /** kubelet's, which however limits only PreStartContainer. */
+    /** Kubelet's values, although kubelet applies the call timeout only to PreStartContainer. */
     public static final Timeouts USUAL = new Timeouts(Duration.ofSeconds(30), Duration.ofMinutes(5));
   }
 
-  /** @param directory for the names of the resources; created with the first one */
+  /** @param directory where the names of the resources are recorded; created with the first name */
   public DevicePlugins(Path directory, Timeouts timeouts) throws IOException {
     this.timeouts = timeouts;
     this.names = new ResourceNames(directory);
@@ -76,7 +76,7 @@ public final class DevicePlugins implements PluginHandler, AutoCloseable {
     worker.start();
   }
 
-  /** The listener runs on the worker after devices, their health or their plugin have changed. */
+  /** Adds a listener, which runs on the worker after devices, their health or their plugin have changed. */
   public void onChange(Runnable listener) {
     listeners.add(listener);
   }
@@ -151,7 +151,7 @@ public final class DevicePlugins implements PluginHandler, AutoCloseable {
     }
   }
 
-  /** For a resource that had a plugin before this process started. */
+  /** Adds a resource that had a plugin before this process started. */
   synchronized void remember(String name) {
     if (!resources.containsKey(name)) {
       names.add(name);
@@ -215,14 +215,14 @@ public final class DevicePlugins implements PluginHandler, AutoCloseable {
     return timeouts;
   }
 
-  /** By resource, for the node's status. */
+  /** Returns the device counts for the node's status, by resource. */
   public Map<String, DeviceCount> counts() {
     var counts = new HashMap<String, DeviceCount>();
     resources.forEach((name, resource) -> counts.put(name, resource.count()));
     return counts;
   }
 
-  /** By resource, the IDs of the healthy devices, whether or not they are allocated. */
+  /** Returns the IDs of the healthy devices, allocated or not, by resource. */
   public Map<String, List<String>> healthy() {
     var healthy = new TreeMap<String, List<String>>();
     resources.forEach((name, resource) -> healthy.put(name, resource.healthy()));

@@ -21,7 +21,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
 
-/** The calls to one instance of a device plugin. They block. */
+/** A connection to one instance of a device plugin. Thread-safe; calls block. */
 final class PluginConnection implements AutoCloseable {
   /** The default of gRPC's clients, and so kubelet's. */
   private static final int RESPONSE_BYTES_MAX = 4 << 20;
@@ -60,7 +60,7 @@ final class PluginConnection implements AutoCloseable {
     return options.getPreStartRequired();
   }
 
-  /** Passes on each list of devices. Returns why there are no more. */
+  /** Passes each device list to the consumer until the stream ends, and returns why it ended. */
   String watch(Consumer<Map<String, Resource.Device>> lists) {
     try {
       channel.stream(DevicePluginGrpc.getListAndWatchMethod(), Empty.getDefaultInstance())
@@ -83,7 +83,7 @@ final class PluginConnection implements AutoCloseable {
     return devices;
   }
 
-  /** Unchecked: the IDs may be of any devices. None if the plugin has no preferences. */
+  /** Returns the IDs that the plugin prefers, without validating them; none if it has no preferences. */
   List<String> preferred(List<String> available, List<String> mustInclude, int size) throws AllocationFailure {
     if (!options.getGetPreferredAllocationAvailable()) {
       return List.of();
@@ -109,7 +109,7 @@ final class PluginConnection implements AutoCloseable {
         "device plugin PreStartContainer rpc failed with err: ");
   }
 
-  /** A lost connection is no answer, so the pod may ask the plugin's next instance. */
+  /** A lost connection is a temporary failure, so that the pod can retry with the plugin's next instance. */
   private <Q, A> A call(MethodDescriptor<Q, A> method, Q request, String prefix) throws AllocationFailure {
     try {
       return channel.call(method, request, callMax);

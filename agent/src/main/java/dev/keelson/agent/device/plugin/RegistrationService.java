@@ -22,13 +22,13 @@ import java.util.concurrent.Semaphore;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The socket at which device plugins register. */
+/** Serves {@code kubelet.sock}, at which device plugins register. Runs on the threads of a {@link UnixServer}. */
 public final class RegistrationService implements UnixServer.Services {
   private static final Logger LOG = LoggerFactory.getLogger(RegistrationService.class);
 
   private final Path directory;
   private final DevicePlugins plugins;
-  /** Each registration has a connection with a thread of its own. */
+  /** Limits concurrent registrations, because each has a connection with its own thread. */
   private final Semaphore room = new Semaphore(64);
 
   private RegistrationService(Path directory, DevicePlugins plugins) {
@@ -41,7 +41,7 @@ public final class RegistrationService implements UnixServer.Services {
     return UnixServer.start(directory.resolve("kubelet.sock"), new RegistrationService(directory, plugins));
   }
 
-  /** Some plugins register again when the agent's socket is created, and others when their own is removed. */
+  /** Deletes all sockets: some plugins register again only when their own socket is removed. */
   @Override
   public void beforeListening() throws IOException {
     for (var file : OwnedFiles.entries(directory)) {

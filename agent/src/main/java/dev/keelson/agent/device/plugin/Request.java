@@ -10,11 +10,11 @@ import java.util.List;
 /**
  * A container's limit of an extended resource.
  *
- * @param position of the container in the order in which those of the pod start
+ * @param position the container's position in the pod's start order
  * @param stays false for an init container that has exited when the next container starts
  */
 record Request(String container, String resource, long count, int position, boolean stays) {
-  /** Without those that a ResourceClaim satisfies. */
+  /** Returns a pod's requests, except those that a ResourceClaim satisfies. */
   static List<Request> of(Pod pod) {
     var requests = new ArrayList<Request>();
     int position = 0;

@@ -10,8 +10,8 @@ import java.util.TreeMap;
 /**
  * An extended resource of a device plugin, at one moment.
  *
- * @param plugin empty while it is away
- * @param devices by ID, as they were listed last
+ * @param plugin empty while the plugin is not registered
+ * @param devices the last device list, by ID
  * @param expired whether the plugin has been away for longer than the grace period
  */
 record Resource(String name, Optional<PluginConnection> plugin, Map<String, Device> devices, boolean expired) {
@@ -21,7 +21,7 @@ record Resource(String name, Optional<PluginConnection> plugin, Map<String, Devi
     devices = Collections.unmodifiableMap(new TreeMap<>(devices));
   }
 
-  /** Before its plugin has registered with this process. */
+  /** Returns a resource whose plugin has not registered with this process yet. */
   static Resource remembered(String name) {
     return new Resource(name, Optional.empty(), Map.of(), false);
   }
@@ -34,7 +34,7 @@ record Resource(String name, Optional<PluginConnection> plugin, Map<String, Devi
     return new Resource(name, Optional.empty(), Map.of(), true);
   }
 
-  /** Sorted. */
+  /** Returns the sorted IDs of the healthy devices. */
   List<String> healthy() {
     return devices.keySet().stream().filter(this::isHealthy).toList();
   }
@@ -44,7 +44,7 @@ record Resource(String name, Optional<PluginConnection> plugin, Map<String, Devi
     return plugin.isPresent() && device != null && device.healthy();
   }
 
-  /** As a container's status has it. */
+  /** Returns the health for a container's status. */
   String health(String id) {
     return plugin.isEmpty() || !devices.containsKey(id) ? "Unknown" : isHealthy(id) ? "Healthy" : "Unhealthy";
   }
@@ -53,7 +53,7 @@ record Resource(String name, Optional<PluginConnection> plugin, Map<String, Devi
     return new DeviceCount(devices.size(), healthy().size());
   }
 
-  /** With kubelet's messages. */
+  /** Returns the failure for too few devices, with kubelet's message. */
   AllocationFailure shortage(long requested, long available) {
     return AllocationFailure.temporary(healthy().isEmpty()
         ? "no healthy devices present; cannot allocate unhealthy devices " + name

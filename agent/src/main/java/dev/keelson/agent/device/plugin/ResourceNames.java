@@ -13,7 +13,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Remembers which extended resources belong to plugins. Otherwise a restarted agent would take their capacity for one
- * that an administrator has set, and start pods without devices. Each is an empty file, which cannot be damaged.
+ * that an administrator has set, and start pods without devices. Each name is stored as an empty file, which cannot be
+ * damaged.
  */
 record ResourceNames(Path directory) {
   private static final Logger LOG = LoggerFactory.getLogger(ResourceNames.class);

@@ -1,9 +1,10 @@
 /**
  * Device plugins: their registration, the devices that they list, and the allocation of these devices to containers.
  *
- * <p>Enter at {@link dev.keelson.agent.device.plugin.DevicePlugins} for plugins and their devices, and at {@link
- * dev.keelson.agent.device.plugin.Allocations} for pods. Any thread. Each plugin has a thread that follows its list;
- * the allocations of a pod change only in that pod's tasks, and devices are taken only under their resource's lock.
+ * <p>Start reading at {@link dev.keelson.agent.device.plugin.DevicePlugins} for plugins and their devices, and at
+ * {@link dev.keelson.agent.device.plugin.Allocations} for pods. Both are thread-safe. Each plugin has a thread that
+ * receives its device lists; the allocations of a pod change only in that pod's tasks, and devices are taken only under
+ * their resource's lock.
  *
  * <p>Must not know: the container runtime, and the life cycle of pods.
  */

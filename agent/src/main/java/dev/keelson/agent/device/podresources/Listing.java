@@ -13,9 +13,9 @@ import dev.keelson.orchestrator.types.core.v1.Container;
 import dev.keelson.orchestrator.types.core.v1.Pod;
 import java.util.stream.Stream;
 
-/** Describes devices in the messages of the API. */
+/** Builds the messages of the pod resources API. */
 record Listing(Allocations allocations, Devices claims) {
-  /** Of the init containers, only sidecars are listed. */
+  /** Describes a pod. Init containers are listed only if they are sidecars. */
   PodResources pod(Pod pod) {
     var spec = pod.spec();
     var sidecars = spec.initContainers().stream().filter(Containers::isSidecar);

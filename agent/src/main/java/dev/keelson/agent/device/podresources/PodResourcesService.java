@@ -23,15 +23,15 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** Serves {@code v1}, and for older clients {@code v1alpha1}, whose only method has a subset of the fields. */
+/** Serves the pod resources API {@code v1}, and its subset {@code v1alpha1} for older clients. Thread-safe. */
 public final class PodResourcesService implements UnixServer.Services {
   private final Supplier<List<Pod>> pods;
   private final Allocations allocations;
   private final Devices claims;
-  /** By the end of their names. */
+  /** The counters, by the suffix of the metric's name. */
   private final Map<String, Counts> counters = new ConcurrentSkipListMap<>();
 
-  /** @param pods those of the node that have not terminated */
+  /** @param pods the node's pods that have not terminated */
   public PodResourcesService(Supplier<List<Pod>> pods, Allocations allocations, Devices claims) {
     this.pods = pods;
     this.allocations = allocations;

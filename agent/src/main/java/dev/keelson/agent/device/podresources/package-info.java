@@ -1,7 +1,9 @@
 /**
- * kubelet's pod resources API: tells monitoring agents and network plugins which container has which devices.
+ * Serves kubelet's pod resources API, which shows monitoring agents and network plugins which container has which
+ * devices.
  *
- * <p>Enter at {@link dev.keelson.agent.device.podresources.PodResourcesService}. Its only state is its metrics.
+ * <p>Start reading at {@link dev.keelson.agent.device.podresources.PodResourcesService}. It runs on the gRPC server's
+ * threads, and its only state is its metrics.
  *
  * <p>Must not know: the container runtime, and how devices are allocated.
  */

@@ -13,8 +13,9 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * What a machine had before its first agent started, as named lists and maps in a file of the data directory. The
- * kernel's state is kept apart from the rest, because a reboot resets it. One thread.
+ * Records a machine's state from before its first agent started, as named lists and maps in a file of the data
+ * directory. The kernel's state is kept apart from the rest, because a reboot resets it. Not thread-safe: used by the
+ * thread that starts or resets the agent.
  */
 public final class Baseline {
   public static final String FILE = "baseline.json";
@@ -22,7 +23,7 @@ public final class Baseline {
 
   private final ObjectNode root;
 
-  /** How long a recorded value is true. */
+  /** How long a recorded value stays valid. */
   public enum Scope {
     DISK,
     BOOT

@@ -49,8 +49,8 @@ public final class Scopes {
   }
 
   /**
-   * The command line that runs a command in a new scope, with the same process id and pipes. Unchanged without systemd,
-   * and for a program that is not installed, so that the caller's error for it stays the same.
+   * Returns the command line that runs a command in a new scope, with the same process id and pipes. Unchanged without
+   * systemd, and for a program that is not installed, so that the caller's error for it stays the same.
    *
    * @param name {@code containerd}, {@code dns} or {@code guard}
    */
@@ -85,7 +85,7 @@ public final class Scopes {
     }
   }
 
-  /** The service of a process with these lines in /proc/PID/cgroup; empty for one that a user has started. */
+  /** Returns the service named in these lines of /proc/PID/cgroup; empty for a process that a user has started. */
   static Optional<String> service(List<String> cgroups) {
     return cgroups.stream().filter(line -> line.startsWith("0::") || line.contains(":name=systemd:"))
         .flatMap(line -> Arrays.stream(line.split("/", -1))).filter(part -> part.endsWith(".service")).findFirst();

@@ -9,7 +9,7 @@ import java.time.Duration;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Whether systemd manages this machine, and whether it is shutting the machine down. */
+/** Detects whether systemd manages this machine, and whether it is shutting the machine down. */
 public final class SystemState {
   private static final Logger LOG = LoggerFactory.getLogger(SystemState.class);
   /** Created by process 1 of a node of a local cluster. */

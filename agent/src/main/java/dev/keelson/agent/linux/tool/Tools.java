@@ -14,9 +14,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/** Runs programs and blocks until they have finished; callers are virtual threads. */
+/** Runs programs, and blocks until they have finished. Immutable; the callers are virtual threads. */
 public final class Tools {
-  /** In the namespaces of this process. */
+  /** Runs programs in the namespaces of this process. */
   public static final Tools HERE = new Tools(List.of());
 
   private static final int SHOWN_CHARACTERS = 600;
@@ -27,7 +27,7 @@ public final class Tools {
   private final Duration timeout;
   private final Optional<String> namespace;
 
-  /** @param prefix of every command line, such as one that enters another namespace */
+  /** @param prefix the words before every command line, for example to enter another namespace */
   Tools(List<String> prefix) {
     this(prefix, Duration.ofMinutes(TIMEOUT_MINUTES));
   }
@@ -42,12 +42,12 @@ public final class Tools {
     this.namespace = namespace;
   }
 
-  /** In a network namespace that {@code ip netns} knows by this name. */
+  /** Returns a runner for the network namespace that {@code ip netns} knows by this name. */
   public static Tools inNamespace(String name) {
     return new Tools(List.of("ip", "netns", "exec", name), Duration.ofMinutes(TIMEOUT_MINUTES), Optional.of(name));
   }
 
-  /** The same, with each command line passed to the program {@code wrapper}. */
+  /** Returns a copy that passes each command line to the program {@code wrapper}. */
   Tools behind(String... wrapper) {
     return new Tools(Stream.concat(Stream.of(wrapper), prefix.stream()).toList(), timeout, namespace);
   }
@@ -62,12 +62,12 @@ public final class Tools {
     }
   }
 
-  /** The same with another time limit for each program. */
+  /** Returns a copy with another time limit for each program. */
   public Tools withTimeout(Duration limit) {
     return new Tools(prefix, limit);
   }
 
-  /** What the program printed. One that does not finish in time is killed, and counts as failed. */
+  /** Runs a program and returns its output. A program that does not finish in time is killed, and counts as failed. */
   public String run(String... command) throws ToolFailure, InterruptedException {
     return feed("", command);
   }
@@ -82,7 +82,7 @@ public final class Tools {
       }
     });
     try {
-      // A thread of its own: a program that complains before it has read everything would wait for us, and we for it.
+      // Write on another thread: a program that fills its output before reading all input would deadlock.
       Threads.start("input of " + command[0], () -> write(process.getOutputStream(), input));
       var output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
       int code = process.waitFor();
@@ -99,7 +99,7 @@ public final class Tools {
     }
   }
 
-  /** With its children, which would keep its output open. */
+  /** Kills the process and its descendants, which would keep its output open. */
   private static void kill(ProcessHandle process) {
     var children = process.descendants().toList();
     process.destroyForcibly();
@@ -121,7 +121,7 @@ public final class Tools {
     try (stream) {
       stream.write(input.getBytes(StandardCharsets.UTF_8));
     } catch (IOException _) {
-      // The program has ended without reading all of it; its exit code shows why.
+      // The program has exited without reading all input; its exit code shows why.
     }
   }
 

@@ -22,10 +22,10 @@ import org.slf4j.LoggerFactory;
 /** Requests a certificate from a cluster, and waits until it is approved and signed. */
 final class CertificateRequester {
   private static final Logger LOG = LoggerFactory.getLogger(CertificateRequester.class);
-  /** The controllers usually answer within a few hundredths of a second. */
+  /** The controllers usually sign within a few hundredths of a second. */
   private static final Backoff PAUSES = new Backoff(Duration.ofMillis(10), Duration.ofMillis(200));
 
-  /** The agent works meanwhile, and the request may stay pending for hours. */
+  /** Slower polling for a serving certificate: the agent works meanwhile, and approval may take hours. */
   private static final Backoff SERVING_PAUSES = new Backoff(Duration.ofMillis(50), Duration.ofSeconds(10));
   /** Two controllers have to act; an administrator who approves manually needs longer. */
   private static final Duration WAIT_MAX = Duration.ofMinutes(10);

@@ -25,7 +25,7 @@ import javax.net.ssl.SSLException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Decides at the agent's start what {@code --join} means for a machine that may have joined before. */
+/** Decides what {@code --join} means for a machine that may have joined before. Runs on the agent's starting thread. */
 public final class Joining {
   private static final Logger LOG = LoggerFactory.getLogger(Joining.class);
 
@@ -45,7 +45,7 @@ public final class Joining {
   private final InstantSource clock;
   private final Duration retry;
 
-  /** What a server makes of the node's credentials. A failed TLS handshake counts as a rejection. */
+  /** A server's response to the node's credentials. A failed TLS handshake counts as a rejection. */
   private enum Verdict { ACCEPTED, REJECTED, SILENT }
 
   private record Response(String server, Verdict verdict) {}
@@ -63,7 +63,7 @@ public final class Joining {
   /**
    * Makes sure that the node has valid credentials.
    *
-   * @return the ticket's addresses that could not be verified: worth a try, but not kept
+   * @return the ticket's addresses that could not be verified; they are tried in this run, but not stored
    * @throws UserError if the node cannot join, or belongs to another cluster than the ticket's
    */
   public List<String> ensureMember(Optional<JoinTicket> ticket) throws IOException, InterruptedException {
@@ -166,7 +166,7 @@ public final class Joining {
     return true;
   }
 
-  /** Asks all at once, until one accepts. */
+  /** Tries the node's credentials at all servers in parallel, until one accepts them. */
   private List<Response> ask(List<String> servers, Duration limit) throws IOException, InterruptedException {
     var credentials = Kubeconfig.read(membership.kubeconfigs().getFirst());
     var arriving = new LinkedBlockingQueue<Response>(servers.size());

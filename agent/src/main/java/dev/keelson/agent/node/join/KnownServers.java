@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The API servers that a node has learned from the endpoints of the service {@code kubernetes}, kept in a file for its
- * next start.
+ * next start. Thread-safe.
  *
  * <p>The servers that left last are kept until the endpoints change again. When a whole cluster is shut down, the last
  * endpoints that a node sees are less than a majority; together with those, they include a server of every quorum.
@@ -32,7 +32,7 @@ public final class KnownServers {
   private static final Logger LOG = LoggerFactory.getLogger(KnownServers.class);
   private static final ObjectMapper JSON = new ObjectMapper();
 
-  /** A failover connects to all of them at once. */
+  /** Limited, because a failover connects to all servers at once. */
   private static final int SERVERS_MAX = 16;
 
   private final Path file;
@@ -40,7 +40,7 @@ public final class KnownServers {
   private final List<String> unverified;
   private final LearnedServers learned = new LearnedServers();
   private String cluster;
-  /** The same cluster with its CAs before a rotation, which the kubeconfig files have if the agent is killed then. */
+  /** The cluster's ID before a CA rotation, which the kubeconfigs still match if the agent is killed during it. */
   private String former = "";
   private List<String> present = List.of();
   private List<String> departed = List.of();
@@ -75,7 +75,7 @@ public final class KnownServers {
     return known;
   }
 
-  /** Empty without a CA of the cluster's own: a public CA would also certify servers of somebody else. */
+  /** Returns a hash of the CAs and given servers; "" without a private CA, since a public one certifies others too. */
   private String cluster(List<X509Certificate> authorities) throws IOException {
     if (authorities.isEmpty()) {
       return "";
@@ -96,12 +96,12 @@ public final class KnownServers {
     return learned;
   }
 
-  /** The URLs of the servers that were endpoints last. */
+  /** Returns the URLs of the servers that were endpoints last. */
   public synchronized List<String> present() {
     return present;
   }
 
-  /** Takes the endpoint slices of the service {@code kubernetes}. Without any endpoint, nothing is forgotten. */
+  /** Learns from the endpoint slices of the service {@code kubernetes}. Without any endpoint, nothing is forgotten. */
   public synchronized void update(Collection<EndpointSlice> slices) {
     var now = slices.stream().filter(slice -> slice.name().equals("kubernetes"))
         .flatMap(KnownServers::endpoints).distinct().sorted().limit(SERVERS_MAX).toList();

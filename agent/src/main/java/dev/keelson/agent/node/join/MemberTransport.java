@@ -24,9 +24,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * API access with the node's own certificate, which is renewed before it expires. Requests that are in progress at that
- * moment fail and are retried like after any lost connection. The worker "certificate renewal" renews it, under the
- * same lock as {@link #adopt}; requests are for any thread.
+ * Sends API requests with the node's client certificate, and renews that before it expires. Requests that are in
+ * progress at that moment fail and are retried like after any lost connection. The worker "certificate renewal" renews
+ * it, under the same lock as {@link #adopt}; requests are for any thread.
  */
 public final class MemberTransport implements Transport, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(MemberTransport.class);
@@ -61,7 +61,7 @@ public final class MemberTransport implements Transport, AutoCloseable {
   }
 
   /**
-   * For a node that has joined.
+   * Opens the transport of a node that has joined.
    *
    * @param expired is called once, with a message, if the certificate expires: only a new join helps then
    */
@@ -109,7 +109,7 @@ public final class MemberTransport implements Transport, AutoCloseable {
     }
   }
 
-  /** Returns when to look again. */
+  /** Returns the time until the next check. */
   private synchronized Duration renewIfDue() throws InterruptedException {
     try {
       var due = membership.renewalDue();

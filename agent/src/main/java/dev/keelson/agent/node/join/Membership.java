@@ -23,8 +23,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The credentials of a node: one kubeconfig for each address given with {@code --join}, in a directory that only its
- * owner can read.
+ * Stores the credentials of a node: one kubeconfig for each address given with {@code --join}, in a directory that only
+ * its owner can read. All state is in these files.
  */
 public final class Membership {
   private static final Logger LOG = LoggerFactory.getLogger(Membership.class);
@@ -40,7 +40,7 @@ public final class Membership {
     this.clock = clock;
   }
 
-  /** The node's kubeconfig files; none before it has joined. */
+  /** Returns the node's kubeconfig files; none before it has joined. */
   public List<Path> kubeconfigs() throws IOException {
     if (!Files.isDirectory(directory)) {
       return List.of();
@@ -54,12 +54,12 @@ public final class Membership {
     return directory;
   }
 
-  /** The URLs that were given with {@code --join}. */
+  /** Returns the URLs that were given with {@code --join}. */
   List<String> givenServers() throws IOException {
     return credentials().stream().map(Kubeconfig::server).toList();
   }
 
-  /** The URLs of all servers that the node knows: the given ones, then those that it has learned. */
+  /** Returns the URLs of all servers that the node knows: the given ones, then those that it has learned. */
   public List<String> servers() throws IOException {
     var given = givenServers();
     var known = KnownServers.open(directory.toAbsolutePath().resolveSibling(""), kubeconfigs(), List.of());
@@ -71,11 +71,7 @@ public final class Membership {
     return problem().isEmpty();
   }
 
-  /**
-   * Rewrites the kubeconfigs if one is damaged; they all hold the same credentials.
-   *
-   * @return the cause, if none of them has the credentials any more
-   */
+  /** Restores damaged kubeconfigs from an intact one. Returns the cause if none has the credentials any more. */
   Optional<String> repair() throws IOException {
     var usable = new ArrayList<Kubeconfig>();
     var damaged = new ArrayList<String>();
@@ -98,7 +94,7 @@ public final class Membership {
     return Optional.empty();
   }
 
-  /** Why the node has to join; empty if it has valid credentials. */
+  /** Returns why the node has to join; empty if it has valid credentials. */
   Optional<String> problem() throws IOException {
     if (kubeconfigs().isEmpty()) {
       return Optional.of("this machine is not a node yet");
@@ -142,7 +138,7 @@ public final class Membership {
       AtomicFile.writeSecret(directory.resolve("server-" + i + SUFFIX),
           new Kubeconfig(servers.get(i), authorities, user, identity).yaml());
     }
-    // The cluster had more servers earlier: without this, the one that responded would be used forever.
+    // Delete the files of earlier servers beyond these, which would otherwise be used forever.
     for (int i = servers.size(); Files.deleteIfExists(directory.resolve("server-" + i + SUFFIX)); i++) { }
   }
 
@@ -155,7 +151,7 @@ public final class Membership {
     return credentials().getFirst().identity().certificate().getNotAfter().toInstant();
   }
 
-  /** When the node must renew its credentials, while the old ones are still valid. */
+  /** Returns when the node must renew its credentials, while the old ones are still valid. */
   Instant renewalDue() throws IOException {
     return renewalDue(credentials().getFirst().identity().certificate());
   }

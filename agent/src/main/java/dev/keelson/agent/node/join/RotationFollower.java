@@ -18,8 +18,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Takes up rotated keys when the node's annotation asks for it, and reports when that is done. The worker "key
- * rotation" does the work; an informer's thread writes the annotations.
+ * Switches to rotated keys when the node's annotation asks for it, and reports when that is done. The worker "key
+ * rotation" does the work; an informer's thread only updates the field {@code annotations}.
  */
 public final class RotationFollower implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(RotationFollower.class);
@@ -35,7 +35,7 @@ public final class RotationFollower implements AutoCloseable {
 
   private record Annotations(String wanted, String used) {}
 
-  /** Puts keys to use. It may be repeated. */
+  /** Switches to the wanted keys. Must be idempotent. */
   @FunctionalInterface
   public interface Adoption {
     /** Returns what to report, or nothing if the work goes on in the background. */
@@ -55,7 +55,7 @@ public final class RotationFollower implements AutoCloseable {
     return follower;
   }
 
-  /** Takes each version of any Node. */
+  /** Handles an update of any Node. */
   public void nodeChanged(Node object) {
     var now = new Annotations(rotation.wanted(object), rotation.used(object));
     if (ObjectKey.of(object).equals(node) && !now.equals(annotations)) {

@@ -28,11 +28,7 @@ final class ServerWait {
 
   private ServerWait() {}
 
-  /**
-   * Returns the ticket's cluster, however long its servers take to start.
-   *
-   * @throws UserError if a server rejects the ticket
-   */
+  /** Returns the ticket's cluster, however long its servers take to start. A rejection is a {@link UserError}. */
   static DiscoveredCluster discover(JoinTicket ticket, InstantSource clock) throws InterruptedException {
     var start = clock.instant();
     while (true) {

@@ -35,13 +35,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The certificate of the agent's HTTPS port. It is self-signed until the cluster has signed one, which is stored and
- * renewed. An annotation of the Node tells the API servers whether they can verify it. The worker "serving
+ * Maintains the certificate of the agent's HTTPS port. It is self-signed until the cluster has signed one, which is
+ * stored and renewed. An annotation of the Node tells the API servers whether they can verify it. The worker "serving
  * certificate" owns the fields, except that other threads read {@code signed} and write {@code rotated}.
  */
 public final class ServingCertificate implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(ServingCertificate.class);
-  /** As for kubelet, which creates a new one at every start. */
+  /** The same as for kubelet's self-signed certificate. A new one is created at every start. */
   private static final Duration SELF_SIGNED_LIFETIME = Duration.ofDays(365);
   private static final Duration PERIOD = Duration.ofHours(1);
   private static final Duration PAUSE_MIN = Duration.ofSeconds(5);
@@ -120,7 +120,7 @@ public final class ServingCertificate implements AutoCloseable {
     return rotated.isEmpty() || Membership.isOf(rotated, identity);
   }
 
-  /** The identity with which the server starts. Call it before {@link #start}. */
+  /** Returns the identity with which the server starts. Call it before {@link #start}. */
   public Identity initial() {
     return signed.orElseGet(this::selfSigned);
   }
@@ -135,7 +135,7 @@ public final class ServingCertificate implements AutoCloseable {
     start(server, List::of);
   }
 
-  /** The same with further addresses, which are left out if the cluster does not approve them. */
+  /** Starts with further addresses, which are left out if the cluster does not approve them. */
   public void start(Server server, Supplier<List<InetAddress>> optional) {
     presenter = server;
     optionalAddresses = optional;
@@ -146,7 +146,7 @@ public final class ServingCertificate implements AutoCloseable {
     return Next.after(attempt(presenter, optionalAddresses.get()));
   }
 
-  /** Returns when to look again. */
+  /** Returns the time until the next check. */
   private Duration attempt(Server server, List<InetAddress> optional) throws InterruptedException {
     try {
       update(server, optional);

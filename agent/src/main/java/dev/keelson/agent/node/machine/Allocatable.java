@@ -8,7 +8,7 @@ import java.util.TreeMap;
 final class Allocatable {
   private Allocatable() {}
 
-  /** Never less than nothing, however much is reserved. */
+  /** Subtracts the reserve from the capacity. No result is negative. */
   static Map<String, String> of(Map<String, String> capacity, Reserve reserve) {
     var allocatable = new TreeMap<String, String>();
     capacity.forEach((resource, text) -> {
@@ -24,13 +24,13 @@ final class Allocatable {
     return allocatable;
   }
 
-  /** The kernel counts them as memory, but only pods that request them can use them. */
+  /** The kernel counts huge pages as memory, but only pods that request them can use them. */
   private static Quantity hugePages(Map<String, String> capacity) {
     return capacity.entrySet().stream().filter(entry -> entry.getKey().startsWith("hugepages-"))
         .map(entry -> Quantity.parse(entry.getValue())).reduce(Quantity.ZERO, Quantity::plus);
   }
 
-  /** As kubelet writes it. */
+  /** Converts to the decimal form that kubelet writes. */
   private static Quantity inBytes(Quantity amount) {
     return new Quantity(amount.amount(), Quantity.Form.DECIMAL);
   }

@@ -6,9 +6,7 @@ import java.nio.file.Path;
 import java.util.EnumMap;
 import java.util.Map;
 
-/**
- * Measures which resources of the machine are available now. Each measurement reads a few small files of the kernel.
- */
+/** Measures the machine's available resources. Each measurement reads a few small kernel files. */
 public final class Gauge {
   private final SystemFiles files;
   private final Linux linux;
@@ -16,10 +14,8 @@ public final class Gauge {
   private final Path images;
 
   /**
-   * Reads nothing yet.
-   *
-   * @param data on the file system with volumes and logs
-   * @param images on the file system with images
+   * @param data a path on the file system with volumes and logs
+   * @param images a path on the file system with images
    */
   public Gauge(MachinePaths machinePaths, Linux linux, Path data, Path images) {
     this.files = new SystemFiles(machinePaths);

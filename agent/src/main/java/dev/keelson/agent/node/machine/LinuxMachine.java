@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 
-/** The properties of a machine that do not change while it runs; read once. */
+/** The properties of a machine that do not change while it runs. Immutable. */
 public final class LinuxMachine {
   private static final long KIBI = 1024;
 
@@ -22,11 +22,7 @@ public final class LinuxMachine {
     this.amounts = amounts;
   }
 
-  /**
-   * Looks at the machine.
-   *
-   * @param data a directory on the disk that pods write to
-   */
+  /** Reads the machine's capacity. {@code data} is a directory on the disk that pods write to. */
   public static LinuxMachine open(MachinePaths machinePaths, Path data) throws IOException {
     var files = new SystemFiles(machinePaths);
     var amounts = new TreeMap<String, Long>();
@@ -37,7 +33,6 @@ public final class LinuxMachine {
     return new LinuxMachine(files, amounts);
   }
 
-  /** Quantities by resource. */
   public Map<String, String> capacity(int podsMax) {
     var capacity = new TreeMap<String, String>();
     amounts.forEach((resource, amount) -> capacity.put(resource, text(resource, amount)));
@@ -45,19 +40,19 @@ public final class LinuxMachine {
     return capacity;
   }
 
-  /** What of it pods may have, as kubelet counts it. */
+  /** Returns the part of the capacity that pods may use, as kubelet computes it. */
   public Map<String, String> allocatable(int podsMax, Reserve reserve) {
     return Allocatable.of(capacity(podsMax), reserve);
   }
 
-  /** How many processes and threads all pods together may have; empty unless {@code pid} is reserved. */
+  /** Returns how many processes and threads all pods together may have; empty unless {@code pid} is reserved. */
   public OptionalLong allocatableProcesses(Reserve reserve) throws IOException {
     var reserved = reserve.quantities().get("pid");
     return reserved == null ? OptionalLong.empty()
         : OptionalLong.of(Math.max(1, processesMax() - Math.max(0, reserved.value())));
   }
 
-  /** How many processes and threads the kernel allows. */
+  /** Returns how many processes and threads the kernel allows. */
   public long processesMax() throws IOException {
     return files.processes().capacity();
   }
@@ -70,7 +65,7 @@ public final class LinuxMachine {
     return amounts.getOrDefault("memory", 0L);
   }
 
-  /** Of the file system that pods write to. */
+  /** Returns the size of the file system that pods write to. */
   public long diskBytes() {
     return amounts.getOrDefault("ephemeral-storage", 0L);
   }
@@ -80,10 +75,10 @@ public final class LinuxMachine {
   }
 
   /**
-   * What runs here.
+   * Describes the machine's software for the node's status.
    *
    * @param runtime name and version as {@code containerd://1.6.20}
-   * @param kubeletVersion the version of Kubernetes that this agent is as good as
+   * @param kubeletVersion the version of Kubernetes that this agent implements
    */
   public Machine machine(String runtime, String kubeletVersion) throws IOException {
     return new Machine(Product.architecture(), files.kernelVersion(), files.osImage(), runtime, kubeletVersion,

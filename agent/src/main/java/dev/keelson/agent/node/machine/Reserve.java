@@ -7,9 +7,9 @@ import java.util.Map;
 /**
  * Resources that are reserved and not available to pods.
  *
- * @param quantities by resource: kubelet's kube-reserved and system-reserved together
- * @param memoryFree below it pods are evicted, so no pod may count on it
- * @param diskFree likewise, of ephemeral storage
+ * @param quantities the amounts by resource: kubelet's kube-reserved and system-reserved together
+ * @param memoryFree the eviction threshold for memory, which no pod may count on
+ * @param diskFree the eviction threshold for ephemeral storage
  */
 public record Reserve(Map<String, Quantity> quantities, Quantity memoryFree, Quantity diskFree) {
   public Reserve {

@@ -3,13 +3,13 @@ package dev.keelson.agent.node.machine;
 /** The resources that can run short. */
 public enum Resource {
   MEMORY,
-  /** Of the file system with the node's own data, volumes and logs. */
+  /** Bytes of the file system with the node's data, volumes and logs (nodefs). */
   DISK,
-  /** How many files it can still have. */
+  /** Inodes of nodefs. */
   FILES,
-  /** Of the file system with images and what containers write; often the same. */
+  /** Bytes of the file system with images and writable layers (imagefs), which is often the same as nodefs. */
   IMAGE_DISK,
-  /** Free inodes of that file system. */
+  /** Inodes of imagefs. */
   IMAGE_FILES,
   PROCESSES
 }

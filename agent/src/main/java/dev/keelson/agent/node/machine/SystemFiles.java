@@ -25,7 +25,7 @@ final class SystemFiles {
     this.machinePaths = machinePaths;
   }
 
-  /** Those that run, whatever part of them this program may use. */
+  /** Returns the number of online CPUs, regardless of how many the agent may use. */
   long processors() throws IOException {
     long found = PROCESSOR.matcher(Files.readString(machinePaths.proc().resolve("cpuinfo"))).results().count();
     return found == 0 ? Runtime.getRuntime().availableProcessors() : found;
@@ -53,7 +53,7 @@ final class SystemFiles {
     return Long.parseLong(table.substring(at + field.length(), end).strip()) * KIBI;
   }
 
-  /** Threads count: each has an id of its own. */
+  /** Returns the free and total PIDs. Each thread takes one. */
   Capacity processes() throws IOException {
     var kernel = machinePaths.proc().resolve("sys/kernel");
     long most = Math.min(Long.parseLong(line(kernel.resolve("pid_max"), "32768")),
@@ -62,7 +62,7 @@ final class SystemFiles {
     return new Capacity(load.find() ? most - Long.parseLong(load.group(1)) : most, most);
   }
 
-  /** Bytes by resource: {@code hugepages-2Mi}. */
+  /** Returns bytes by resource name, such as {@code hugepages-2Mi}. */
   Map<String, Long> hugePages() throws IOException {
     var found = new TreeMap<String, Long>();
     var directory = machinePaths.sys().resolve("kernel/mm/hugepages");
@@ -88,7 +88,7 @@ final class SystemFiles {
   MachineIds ids() throws IOException {
     var machine = line(machinePaths.etc().resolve("machine-id"), "");
     var boot = line(machinePaths.proc().resolve("sys/kernel/random/boot_id"), "");
-    // Machines without firmware tables, and nodes that are not root's, go by the id of the system.
+    // Use the machine ID if there are no DMI tables, or if the agent is not root and cannot read them.
     return new MachineIds(machine, line(machinePaths.sys().resolve("class/dmi/id/product_uuid"), machine), boot);
   }
 
@@ -102,7 +102,7 @@ final class SystemFiles {
     return name.find() ? name.group(1) : "Linux";
   }
 
-  /** Some files of the kernel's give all they have to the first read, and that must not ask for a single byte. */
+  /** Reads with one large buffer, because some kernel files return data only to the first read. */
   private static String line(Path file, String absent) throws IOException {
     if (!Files.isReadable(file)) {
       return absent;

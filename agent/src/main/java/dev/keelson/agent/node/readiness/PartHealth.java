@@ -1,11 +1,11 @@
 package dev.keelson.agent.node.readiness;
 
 /**
- * Where one part of the agent reports whether it can do its work. Only for failures that affect the whole node: a
- * failure of one pod or Service is an event of that object. Any thread; the methods do not block.
+ * Receives reports on whether one part of the agent can do its work. Report only failures that affect the whole node: a
+ * failure of one pod or Service is an event of that object. Thread-safe; the methods do not block.
  */
 public interface PartHealth {
-  /** For a part that runs without a node, as in tests. */
+  /** Discards the reports of a part that runs without a node, as in tests. */
   PartHealth IGNORED = new PartHealth() {
     @Override
     public void failing(String cause) {}

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The parts of the agent that cannot do their work at present. Any thread. */
+/** Tracks which parts of the agent cannot do their work at present. Thread-safe. */
 public final class Readiness {
   private static final Logger LOG = LoggerFactory.getLogger(Readiness.class);
   /** A cause may quote the output of a tool, and every watcher of nodes receives it. */
@@ -29,7 +29,7 @@ public final class Readiness {
   private volatile Consumer<String> failed = _ -> { };
 
   /**
-   * The place where a part reports. A part counts as working until it reports a failure.
+   * Returns the receiver for a part's reports. A part counts as working until it reports a failure.
    *
    * @param name the subject of "... is not working", such as {@code service proxy}
    */
@@ -89,12 +89,12 @@ public final class Readiness {
     changed.run();
   }
 
-  /** Sets what runs when a part begins or ceases to fail. It must not block. */
+  /** Sets the callback that runs when a part begins or ceases to fail. It must not block. */
   public void onChange(Runnable changed) {
     this.changed = changed;
   }
 
-  /** Sets what gets the message of a part that begins to fail. It must not block. */
+  /** Sets the callback that receives the message of a part that begins to fail. It must not block. */
   public void onFailure(Consumer<String> failed) {
     this.failed = failed;
   }
@@ -109,7 +109,7 @@ public final class Readiness {
     };
   }
 
-  /** One message for each failing part and each overdue request; empty when all work. */
+  /** Returns one message for each failing part and each overdue request; empty when all work. */
   public List<String> failures() {
     return Stream.concat(failingParts(), stalls.stream()).toList();
   }
@@ -118,7 +118,7 @@ public final class Readiness {
     return causeByPart.entrySet().stream().map(each -> message(each.getKey(), each.getValue()));
   }
 
-  /** Why the node is not Ready: what it waits for, and the failing parts. */
+  /** Returns why the node is not Ready: what it waits for, and the failing parts. */
   public List<String> problems() {
     if (shuttingDown) {
       return List.of(Machines.SHUTTING_DOWN);
