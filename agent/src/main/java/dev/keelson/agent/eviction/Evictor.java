@@ -28,23 +28,23 @@ public final class Evictor implements AutoCloseable {
   private static final String REASON = "Evicted";
 
   private final PodEviction podEviction;
-  private final Ending ending;
-  private final Consumer<Set<Pressure>> pressed;
+  private final PodStopper stopper;
+  private final Consumer<Set<Pressure>> onPressureChange;
   private final InstantSource clock;
   private final Worker worker = Workers.SYSTEM.named("evictor").retryAfter(PERIOD).build(this::look);
   private Set<Pressure> pressures = Set.of();
 
   /** Stops pods. Called by the evictor's thread; must not block. */
   @FunctionalInterface
-  public interface Ending {
+  public interface PodStopper {
     void evict(String podUid, String reason, String message, Duration graceMax);
   }
 
-  private Evictor(PodEviction podEviction, Ending ending, Consumer<Set<Pressure>> pressed,
+  private Evictor(PodEviction podEviction, PodStopper stopper, Consumer<Set<Pressure>> onPressureChange,
       InstantSource clock) {
     this.podEviction = podEviction;
-    this.ending = ending;
-    this.pressed = pressed;
+    this.stopper = stopper;
+    this.onPressureChange = onPressureChange;
     this.clock = clock;
   }
 
@@ -52,11 +52,11 @@ public final class Evictor implements AutoCloseable {
    * Starts the evictor's thread.
    *
    * @param reclaiming is called with the name of a resource before each attempt to free some of it
-   * @param pressed is called with the resources that are, or were recently, short whenever they change
+   * @param onPressureChange is called with the resources that are, or were recently, short whenever they change
    */
-  public static Evictor start(LocalNodeView node, EvictionPolicy policy, Ending ending, Consumer<String> reclaiming,
-      Consumer<Set<Pressure>> pressed, InstantSource clock) {
-    var evictor = new Evictor(new PodEviction(node, policy, reclaiming), ending, pressed, clock);
+  public static Evictor start(LocalNodeView node, EvictionPolicy policy, PodStopper stopper,
+      Consumer<String> reclaiming, Consumer<Set<Pressure>> onPressureChange, InstantSource clock) {
+    var evictor = new Evictor(new PodEviction(node, policy, reclaiming), stopper, onPressureChange, clock);
     evictor.worker.start();
     return evictor;
   }
@@ -70,14 +70,14 @@ public final class Evictor implements AutoCloseable {
     var now = podEviction.pressures(clock.instant());
     if (!now.equals(pressures)) {
       pressures = Set.copyOf(now);
-      pressed.accept(pressures);
+      onPressureChange.accept(pressures);
     }
     return Next.after(PERIOD);
   }
 
   private void evict(Eviction eviction) {
     LOG.atWarn().addKeyValue("pod", eviction.podUid()).log("Evicting pod: {}", eviction.message());
-    ending.evict(eviction.podUid(), REASON, eviction.message(), eviction.graceMax());
+    stopper.evict(eviction.podUid(), REASON, eviction.message(), eviction.graceMax());
   }
 
   public List<Family> metrics() {

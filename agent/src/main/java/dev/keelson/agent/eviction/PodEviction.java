@@ -28,7 +28,7 @@ final class PodEviction {
   private static final Logger LOG = LoggerFactory.getLogger(PodEviction.class);
 
   /** How long an evicted pod gets to free its resources before another is evicted; the same as in kubelet. */
-  static final Duration CLEARING = Duration.ofSeconds(30);
+  static final Duration CLEANUP_WAIT = Duration.ofSeconds(30);
 
   private static final int DEFAULT_GRACE_SECONDS = 30;
 
@@ -94,7 +94,7 @@ final class PodEviction {
       shortage(due.get()).ifPresent(evictions::add);
     }
     evictions.forEach(eviction -> leaving.put(eviction.podUid(),
-        new Leaving(now.plus(eviction.graceMax()).plus(CLEARING), eviction.graceMax().isPositive())));
+        new Leaving(now.plus(eviction.graceMax()).plus(CLEANUP_WAIT), eviction.graceMax().isPositive())));
     return evictions;
   }
 
@@ -109,7 +109,7 @@ final class PodEviction {
   private List<Eviction> excess(Collection<Pod> pods) {
     var limited = pods.stream()
         .filter(pod -> !leaving.containsKey(pod.uid()))
-        .filter(pod -> StorageLimits.concern(pod) && !PodPriority.isCritical(pod)).toList();
+        .filter(pod -> StorageLimits.applyTo(pod) && !PodPriority.isCritical(pod)).toList();
     var written = limited.isEmpty() ? List.<PodDiskUsage>of() : nodeView.written(limited);
     var evictions = new ArrayList<Eviction>();
     for (int i = 0; i < written.size(); i++) {

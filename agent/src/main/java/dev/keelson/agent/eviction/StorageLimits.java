@@ -15,7 +15,7 @@ final class StorageLimits {
   private StorageLimits() {}
 
   /** Whether the pod has any storage limit, so that its files must be counted. */
-  static boolean concern(Pod pod) {
+  static boolean applyTo(Pod pod) {
     if (PodAmounts.limits(pod.spec()).isPositive(STORAGE)) {
       return true;
     }

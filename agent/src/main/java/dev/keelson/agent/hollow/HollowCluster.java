@@ -58,9 +58,9 @@ public final class HollowCluster implements AutoCloseable {
     return cluster;
   }
 
-  private record Living(Fleet fleet, Loop loop) {}
+  private record RunningFleet(Fleet fleet, Loop loop) {}
 
-  private Living fleet(ApiClient client, HollowSettings settings, List<NodeInfo> infos, InstantSource clock,
+  private RunningFleet fleet(ApiClient client, HollowSettings settings, List<NodeInfo> infos, InstantSource clock,
       RandomGenerator random, Consumer<Throwable> fault) {
     var events = add(EventWriter.start(client, clock));
     var reports = add(Reports.start(client, settings.inFlightMax(), clock));
@@ -72,7 +72,7 @@ public final class HollowCluster implements AutoCloseable {
     var fleet = new Fleet(nodes, stored, timers, settings.latency(), random, reports::offer);
     var loop = add(new Loop(timers, clock, fault));
     loop.begin(fleet::flush);
-    return new Living(fleet, loop);
+    return new RunningFleet(fleet, loop);
   }
 
   private static NodeInfo info(HollowSettings settings, int number) {

@@ -75,7 +75,7 @@ final class HollowNode {
     addresses.mark(address);
   }
 
-  void giveAddress(String address) {
+  void releaseAddress(String address) {
     addresses.give(address);
   }
 

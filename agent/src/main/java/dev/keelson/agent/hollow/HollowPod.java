@@ -20,7 +20,7 @@ final class HollowPod extends TrackedPod {
   String ready;
 
   /** Whether an event for a missing reference has been recorded. */
-  boolean saidWhatIsMissing;
+  boolean missingReported;
 
   /** Whether the pod has been deleted from the API. */
   boolean isGone;

@@ -38,7 +38,7 @@ final class HollowRuntime implements PodRuntime<HollowPod> {
   private static final int TERMINATED = 143;
 
   /** An object that was created just before the pod may appear in the watch just after it. */
-  private static final Duration HEARSAY = Duration.ofMillis(100);
+  private static final Duration WATCH_LAG = Duration.ofMillis(100);
   /** Kubelet waits longer each time, which would save nothing here. */
   private static final Duration VOLUMES_RETRY = Duration.ofSeconds(1);
 
@@ -93,7 +93,8 @@ final class HollowRuntime implements PodRuntime<HollowPod> {
     var ready = pod.desired("ready");
     if (!ready.equals(pod.ready) && !ready.isEmpty()) {
       pod.run().containers().stream().filter(container -> container.spec().definition().hasReadinessProbe())
-          .forEach(container -> answer(pod, Duration.ZERO, new Signal.Probed(container.name(), ready.equals("true"))));
+          .forEach(container ->
+              signalAfter(pod, Duration.ZERO, new Signal.Probed(container.name(), ready.equals("true"))));
     }
     pod.ready = ready;
   }
@@ -118,14 +119,14 @@ final class HollowRuntime implements PodRuntime<HollowPod> {
   @Override
   public void act(HollowPod pod, Action action) {
     switch (action) {
-      case Action.CreateSandbox _ -> mount(pod, HEARSAY);
-      case Action.PullImage(var container) -> fetch(pod, container);
+      case Action.CreateSandbox _ -> mount(pod, WATCH_LAG);
+      case Action.PullImage(var container) -> ensureImage(pod, container);
       case Action.StartContainer(var container, int attempt) -> begin(pod, container, attempt);
-      case Action.StopContainer(var container, var grace) -> halt(pod, container, grace);
+      case Action.StopContainer(var container, var grace) -> stop(pod, container, grace);
       case Action.KillContainer(var container) -> kill(pod, container);
       case Action.RemoveSandbox _ -> {
         clear(pod);
-        answer(pod, Duration.ZERO, new Signal.SandboxRemoved());
+        signalAfter(pod, Duration.ZERO, new Signal.SandboxRemoved());
       }
       case Action.RecordEvent event -> pod.node.events().recordPart(pod.pod(), event.fieldPath(),
           event.warning() ? EventType.WARNING : EventType.NORMAL, event.reason(), event.message());
@@ -142,9 +143,9 @@ final class HollowRuntime implements PodRuntime<HollowPod> {
       prepare(pod);
       return;
     }
-    if (!pause.equals(HEARSAY) && !pod.saidWhatIsMissing) {
+    if (!pause.equals(WATCH_LAG) && !pod.missingReported) {
       pod.node.events().record(pod.pod(), EventType.WARNING, "FailedMount", missing.get());
-      pod.saidWhatIsMissing = true;
+      pod.missingReported = true;
     }
     timers.after(pause, () -> mount(pod, VOLUMES_RETRY));
   }
@@ -154,13 +155,13 @@ final class HollowRuntime implements PodRuntime<HollowPod> {
       return;
     }
     if (pod.run().spec().hostNetwork()) {
-      answer(pod, Duration.ZERO, new Signal.SandboxCreated(List.of(pod.node.address())));
+      signalAfter(pod, Duration.ZERO, new Signal.SandboxCreated(List.of(pod.node.address())));
       return;
     }
     var address = pod.node.takeAddress();
     if (address.isPresent()) {
       pod.address = address.get();
-      answer(pod, Duration.ZERO, new Signal.SandboxCreated(List.of(pod.address)));
+      signalAfter(pod, Duration.ZERO, new Signal.SandboxCreated(List.of(pod.address)));
     } else {
       pod.node.events().record(pod.pod(), EventType.WARNING, "FailedCreatePodSandBox",
           "Failed to create pod sandbox: no free IP address on node " + pod.node.name());
@@ -170,12 +171,12 @@ final class HollowRuntime implements PodRuntime<HollowPod> {
 
   private void clear(HollowPod pod) {
     if (!pod.address.isEmpty()) {
-      pod.node.giveAddress(pod.address);
+      pod.node.releaseAddress(pod.address);
       pod.address = "";
     }
   }
 
-  private void fetch(HollowPod pod, ContainerSpec container) {
+  private void ensureImage(HollowPod pod, ContainerSpec container) {
     var name = container.name();
     var image = container.image();
     boolean present = pod.node.hasImage(image);
@@ -183,7 +184,7 @@ final class HollowRuntime implements PodRuntime<HollowPod> {
     if (objection.isPresent()) {
       refuse(pod, name, "InvalidImageName", objection.get());
     } else if (present && container.pullPolicy() != PullPolicy.ALWAYS) {
-      answer(pod, Duration.ZERO, new Signal.ImagePulled(name, Optional.empty()));
+      signalAfter(pod, Duration.ZERO, new Signal.ImagePulled(name, Optional.empty()));
     } else if (container.pullPolicy() == PullPolicy.NEVER) {
       refuse(pod, name, "ErrImageNeverPull",
           "Container image \"" + image + "\" is not present with pull policy of Never");
@@ -193,35 +194,35 @@ final class HollowRuntime implements PodRuntime<HollowPod> {
   }
 
   private void refuse(HollowPod pod, String container, String reason, String message) {
-    answer(pod, Duration.ZERO, new Signal.PullFailed(container, reason, message));
+    signalAfter(pod, Duration.ZERO, new Signal.PullFailed(container, reason, message));
   }
 
   private void pull(HollowPod pod, String container, String image) {
     var took = simulatedRun.latency().pull();
-    answer(pod, Duration.ZERO, new Signal.PullStarted(container));
+    signalAfter(pod, Duration.ZERO, new Signal.PullStarted(container));
     var failure = MissingImage.objection(ImageName.of(image))
-        .or(() -> strikes() ? Optional.of("simulated failure") : Optional.empty());
+        .or(() -> failsRandomly() ? Optional.of("simulated failure") : Optional.empty());
     if (failure.isEmpty()) {
       pod.node.keepImage(image);
     }
-    answer(pod, took, failure.<Signal>map(message -> new Signal.PullFailed(container, "ErrImagePull", message))
+    signalAfter(pod, took, failure.<Signal>map(message -> new Signal.PullFailed(container, "ErrImagePull", message))
         .orElseGet(() -> new Signal.ImagePulled(container, Optional.of(new Signal.Pull(took, IMAGE_BYTES)))));
   }
 
-  private boolean strikes() {
+  private boolean failsRandomly() {
     return simulatedRun.latency().failureRate() > 0 && random.nextDouble() < simulatedRun.latency().failureRate();
   }
 
   private void begin(HollowPod pod, ContainerSpec container, int attempt) {
     var name = container.name();
-    if (strikes()) {
-      answer(pod, simulatedRun.latency().start(),
+    if (failsRandomly()) {
+      signalAfter(pod, simulatedRun.latency().start(),
           new Signal.StartFailed(name, "CreateContainerError", "simulated failure"));
       return;
     }
     var missing = new References(pod.pod(), stored).missingInVariables(container.definition());
     if (missing.isPresent()) {
-      answer(pod, Duration.ZERO, new Signal.StartFailed(name, "CreateContainerConfigError", missing.get()));
+      signalAfter(pod, Duration.ZERO, new Signal.StartFailed(name, "CreateContainerConfigError", missing.get()));
       return;
     }
     int number = pod.attempts.merge(name, 1, Integer::sum);
@@ -239,41 +240,41 @@ final class HollowRuntime implements PodRuntime<HollowPod> {
     var script = simulatedRun.script(pod, container);
     script.time().ifPresent(time -> {
       var left = time.minus(age);
-      during(pod, name, number, left.isNegative() ? Duration.ZERO : left,
+      signalIfSameRun(pod, name, number, left.isNegative() ? Duration.ZERO : left,
           new Signal.Exited(name, End.of(script.exitCode())));
     });
     if (container.definition().hasStartupProbe()) {
       simulatedRun.untilPassed(pod, container.definition().startupProbe()).ifPresent(
-          time -> during(pod, name, number, time, new Signal.StartupProbePassed(name)));
+          time -> signalIfSameRun(pod, name, number, time, new Signal.StartupProbePassed(name)));
     }
     if (container.definition().hasReadinessProbe() && !pod.ready.isEmpty()) {
-      during(pod, name, number, Duration.ZERO, new Signal.Probed(name, pod.ready.equals("true")));
+      signalIfSameRun(pod, name, number, Duration.ZERO, new Signal.Probed(name, pod.ready.equals("true")));
     } else if (container.definition().hasReadinessProbe()) {
       simulatedRun.untilPassed(pod, container.definition().readinessProbe()).ifPresent(
-          time -> during(pod, name, number, time, new Signal.Probed(name, true)));
+          time -> signalIfSameRun(pod, name, number, time, new Signal.Probed(name, true)));
     }
   }
 
-  private void halt(HollowPod pod, ContainerSpec container, Duration grace) {
+  private void stop(HollowPod pod, ContainerSpec container, Duration grace) {
     var name = container.name();
     var time = simulatedRun.stopTime(pod);
     boolean killed = time.compareTo(grace) > 0;
-    during(pod, name, pod.attempts.getOrDefault(name, 0), killed ? grace : time,
+    signalIfSameRun(pod, name, pod.attempts.getOrDefault(name, 0), killed ? grace : time,
         new Signal.Exited(name, End.of(killed ? Termination.KILLED : TERMINATED)));
   }
 
   private void kill(HollowPod pod, ContainerSpec container) {
     var name = container.name();
-    during(pod, name, pod.attempts.getOrDefault(name, 0), Duration.ZERO,
+    signalIfSameRun(pod, name, pod.attempts.getOrDefault(name, 0), Duration.ZERO,
         new Signal.Exited(name, End.of(Termination.KILLED)));
   }
 
-  private void answer(HollowPod pod, Duration delay, Signal signal) {
+  private void signalAfter(HollowPod pod, Duration delay, Signal signal) {
     timers.after(delay, () -> signals.accept(pod, signal));
   }
 
   /** Sends a signal about one run of a container, unless it has been restarted meanwhile. */
-  private void during(HollowPod pod, String container, int number, Duration delay, Signal signal) {
+  private void signalIfSameRun(HollowPod pod, String container, int number, Duration delay, Signal signal) {
     timers.after(delay, () -> {
       if (pod.attempts.getOrDefault(container, 0) == number) {
         signals.accept(pod, signal);

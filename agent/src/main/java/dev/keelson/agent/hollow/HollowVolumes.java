@@ -77,16 +77,16 @@ public final class HollowVolumes implements AutoCloseable {
 
   private Next handleNext() throws InterruptedException {
     var key = due.take();
-    key.ifPresent(this::look);
+    key.ifPresent(this::reconcile);
     return key.isPresent() ? Next.now() : Next.done();
   }
 
-  private void look(ObjectKey key) {
+  private void reconcile(ObjectKey key) {
     try {
       if (key.namespace().isEmpty()) {
-        volumes.lister().get(key).filter(HollowVolumes::isLeft).ifPresent(this::delete);
+        volumes.lister().get(key).filter(HollowVolumes::isReleased).ifPresent(this::delete);
       } else {
-        claims.lister().get(key).filter(HollowVolumes::asks).ifPresent(this::make);
+        claims.lister().get(key).filter(HollowVolumes::needsVolume).ifPresent(this::provision);
       }
       due.forget(key);
     } catch (Refusal | Unreachable failed) {
@@ -98,12 +98,12 @@ public final class HollowVolumes implements AutoCloseable {
     }
   }
 
-  private static boolean asks(PersistentVolumeClaim claim) {
+  private static boolean needsVolume(PersistentVolumeClaim claim) {
     return claim.annotation(VolumeAnnotations.PROVISIONER).equals(PROVISIONER)
         && claim.spec().volumeName().isEmpty() && !claim.isDeleting();
   }
 
-  private void make(PersistentVolumeClaim claim) {
+  private void provision(PersistentVolumeClaim claim) {
     var kind = client.get(StorageClass.TYPE, ObjectKey.of(claim.spec().storageClassName().orElse("")));
     client.createIfAbsent(PersistentVolume.TYPE, "", volume(claim, kind));
   }
@@ -125,7 +125,7 @@ public final class HollowVolumes implements AutoCloseable {
     return volume;
   }
 
-  private static boolean isLeft(PersistentVolume volume) {
+  private static boolean isReleased(PersistentVolume volume) {
     return volume.annotation(VolumeAnnotations.PROVISIONED_BY).equals(PROVISIONER)
         && volume.status().phase() == PersistentVolumePhase.RELEASED
         && volume.spec().persistentVolumeReclaimPolicy() == PersistentVolumeReclaimPolicy.DELETE

@@ -16,7 +16,7 @@ import java.util.Optional;
  */
 record SimulatedRun(Latency latency) {
   Script script(HollowPod pod, ContainerSpec container) {
-    var script = Script.of(container.definition(), latency.run(), isThereToEnd(pod, container));
+    var script = Script.of(container.definition(), latency.run(), isExpectedToExit(pod, container));
     var time = GoDuration.findLenient(pod.desired("run-time"));
     var code = pod.desired("exit-code");
     return new Script(time.isPresent() ? time : script.time(),
@@ -24,7 +24,7 @@ record SimulatedRun(Latency latency) {
   }
 
   /** Whether others wait for the container to exit, as for init containers, Jobs, and Helm's hooks and tests. */
-  private static boolean isThereToEnd(HollowPod pod, ContainerSpec container) {
+  private static boolean isExpectedToExit(HollowPod pod, ContainerSpec container) {
     return switch (container.role()) {
       case INIT -> true;
       case MAIN -> isHook(pod) || pod.pod().metadata().ownerReferences().stream()

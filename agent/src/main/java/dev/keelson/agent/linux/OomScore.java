@@ -11,7 +11,7 @@ public final class OomScore {
   private static final Logger LOG = LoggerFactory.getLogger(OomScore.class);
 
   /** Kubelet's value: below that of every pod, and the lowest at which a process can be killed at all. */
-  private static final String LAST_TO_GO = "-999";
+  private static final String PROTECTED_SCORE = "-999";
 
   private OomScore() {}
 
@@ -23,9 +23,9 @@ public final class OomScore {
    */
   public static void protect(Path process, String name) {
     try {
-      Files.writeString(process.resolve("oom_score_adj"), LAST_TO_GO);
+      Files.writeString(process.resolve("oom_score_adj"), PROTECTED_SCORE);
     } catch (IOException refused) {
-      LOG.info("Failed to set the oom_score_adj of {} to {}, which needs CAP_SYS_RESOURCE: {}", name, LAST_TO_GO,
+      LOG.info("Failed to set the oom_score_adj of {} to {}, which needs CAP_SYS_RESOURCE: {}", name, PROTECTED_SCORE,
           refused.getMessage());
     }
   }

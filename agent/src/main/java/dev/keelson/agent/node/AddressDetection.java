@@ -28,7 +28,7 @@ public final class AddressDetection implements AutoCloseable {
   private static final Duration POLL = Duration.ofMillis(250);
   private static final Duration PERIOD = Duration.ofSeconds(5);
   /** How long a node whose server is on loopback waits for IPv4, which DHCP often provides later than IPv6. */
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static final Duration IPV4_WAIT = Duration.ofSeconds(30);
   private static final String LOOPBACK = "127.0.0.1";
 
   private final Routing routing;
@@ -67,7 +67,7 @@ public final class AddressDetection implements AutoCloseable {
 
   static AddressDetection await(Routing routing, Path data, Time clock) throws InterruptedException {
     var marker = data.resolve(FALLBACK_FILE);
-    var waitedBefore = Files.exists(marker) ? PATIENCE : Duration.ZERO;
+    var waitedBefore = Files.exists(marker) ? IPV4_WAIT : Duration.ZERO;
     var polls = new AtomicInteger();
     AddressDetection found = Wait.forever().every(POLL).on(clock)
         .untilPresent(() -> chooseOrWarn(routing, waitedBefore.plus(POLL.multipliedBy(polls.getAndIncrement()))))
@@ -78,7 +78,7 @@ public final class AddressDetection implements AutoCloseable {
 
   private static Optional<AddressDetection> chooseOrWarn(Routing routing, Duration waited) {
     var found = choose(routing, waited);
-    if (found.isEmpty() && waited.toMillis() % PATIENCE.toMillis() == 0) {
+    if (found.isEmpty() && waited.toMillis() % IPV4_WAIT.toMillis() == 0) {
       LOG.warn("Waiting for an IP address: this machine has no IPv4 default route and no network route to its API"
           + " server; bring up the network, or set --node-ip");
     }
@@ -104,7 +104,7 @@ public final class AddressDetection implements AutoCloseable {
       return Optional.of(new AddressDetection(routing, usual.get(), false));
     }
     var other = routing.towardsServer();
-    if (other.isEmpty() && routing.isServerOnLoopback() && waited.compareTo(PATIENCE) >= 0) {
+    if (other.isEmpty() && routing.isServerOnLoopback() && waited.compareTo(IPV4_WAIT) >= 0) {
       // A cluster on one machine also works without a network.
       other = routing.ipv6Default().or(() -> Optional.of(LOOPBACK));
       LOG.warn("Using {} as the node's address until the machine has an IPv4 default route", other.get());

@@ -206,11 +206,11 @@ final class PodEvictionTest {
     assertEquals(Optional.empty(), victimAfter(Duration.ZERO));
     for (long available : List.of(99L, 499L)) {
       node.capacities.put(Resource.MEMORY, new Capacity(available * MEBI, 4_000 * MEBI));
-      assertEquals(Optional.of("p"), victimAfter(PodEviction.CLEARING));
+      assertEquals(Optional.of("p"), victimAfter(PodEviction.CLEANUP_WAIT));
       assertEquals(Set.of(Pressure.MEMORY), podEviction.pressures(now));
     }
     node.capacities.put(Resource.MEMORY, new Capacity(500 * MEBI, 4_000 * MEBI));
-    assertEquals(Optional.empty(), victimAfter(PodEviction.CLEARING));
+    assertEquals(Optional.empty(), victimAfter(PodEviction.CLEANUP_WAIT));
     assertEquals(Set.of(), podEviction.pressures(now));
   }
 

@@ -29,7 +29,7 @@ final class StorageLimitsTest {
 
   @Test
   void files_are_counted_only_where_there_is_a_limit() {
-    assertTrue(StorageLimits.concern(Pods.of("p", LIMIT)));
-    assertFalse(StorageLimits.concern(Pods.of("p", "{'limits': {'memory': '1Gi'}}")));
+    assertTrue(StorageLimits.applyTo(Pods.of("p", LIMIT)));
+    assertFalse(StorageLimits.applyTo(Pods.of("p", "{'limits': {'memory': '1Gi'}}")));
   }
 }

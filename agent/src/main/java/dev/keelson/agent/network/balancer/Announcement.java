@@ -7,7 +7,7 @@ import java.util.HexFormat;
 
 /** Builds the gratuitous ARP or IPv6 neighbour advertisement that updates neighbours' caches after an IP moves. */
 final class Announcement {
-  private static final byte[] EVERYBODY = HexFormat.of().parseHex("ffffffffffff");
+  private static final byte[] BROADCAST = HexFormat.of().parseHex("ffffffffffff");
   private static final int BYTES = 42;
   private static final short ARP = 0x0806;
   private static final short ETHERNET = 1;
@@ -34,13 +34,13 @@ final class Announcement {
 
   /** Announces another machine's MAC address. The frame's source stays the sender, or switches learn a wrong port. */
   static byte[] onBehalf(String card, String address, String sender) {
-    return ByteBuffer.wrap(of(card, address)).put(EVERYBODY.length, HexFormat.ofDelimiter(":").parseHex(sender))
+    return ByteBuffer.wrap(of(card, address)).put(BROADCAST.length, HexFormat.ofDelimiter(":").parseHex(sender))
         .array();
   }
 
   /** Gratuitous ARP (RFC 5227 §3). */
   private static byte[] request(byte[] sender, byte[] ip) {
-    return ByteBuffer.allocate(BYTES).put(EVERYBODY).put(sender).putShort(ARP)
+    return ByteBuffer.allocate(BYTES).put(BROADCAST).put(sender).putShort(ARP)
         .putShort(ETHERNET).putShort(IPV4).put((byte) sender.length).put((byte) ip.length).putShort(REQUEST)
         .put(sender).put(ip).put(new byte[sender.length]).put(ip).array();
   }

@@ -45,7 +45,7 @@ public final class BalancerAddresses implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(BalancerAddresses.class);
 
   /** The period of the full resync, which also repeats the announcements for machines that missed them. */
-  private static final Duration HEALING = Duration.ofSeconds(30);
+  private static final Duration RESYNC_PERIOD = Duration.ofSeconds(30);
   /** A new address is announced again after these times: its former node may still have answered for it at first. */
   private static final List<Duration> REPEATS = List.of(Duration.ofSeconds(2), Duration.ofSeconds(8));
 
@@ -62,7 +62,7 @@ public final class BalancerAddresses implements AutoCloseable {
   private final Set<String> refused = new HashSet<>();
   private final Set<ObjectKey> balanced = ConcurrentHashMap.newKeySet();
   private final AtomicBoolean repeatIsDue = new AtomicBoolean();
-  private final List<Runnable> silences = new ArrayList<>();
+  private final List<Runnable> subscriptions = new ArrayList<>();
   private volatile Peers peers = new Peers(Set.of(), Set.of());
 
   /** The addresses that the device had last; empty if they are unknown, or after a failure. */
@@ -80,8 +80,8 @@ public final class BalancerAddresses implements AutoCloseable {
     this.reporter = reporter;
     this.device = new Device(settings.tools());
     this.tables = new Tables(settings.tools());
-    this.rounds = new RuleSync("load balancers", new Writing(), HEALING, clock, reporter);
-    this.probe = new AddressProbe(settings.tools(), rounds::news);
+    this.rounds = new RuleSync("load balancers", new Writing(), RESYNC_PERIOD, clock, reporter);
+    this.probe = new AddressProbe(settings.tools(), rounds::requestSync);
   }
 
   /**
@@ -99,13 +99,13 @@ public final class BalancerAddresses implements AutoCloseable {
   public static BalancerAddresses start(BalancerSettings settings, ServiceBook services, TypedInformer<Node> nodes,
       CompletableFuture<Void> current, Announcement.Wire wire, InstantSource clock, RuleReporter reporter) {
     var started = new BalancerAddresses(settings, services, nodes, wire, clock, reporter);
-    started.silences.add(services.listen(started::note));
-    started.silences.add(nodes.listen((before, after) -> {
+    started.subscriptions.add(services.listen(started::note));
+    started.subscriptions.add(nodes.listen((before, after) -> {
       if (!before.map(Shares::inputs).equals(after.map(Shares::inputs))) {
-        started.rounds.news();
+        started.rounds.requestSync();
       }
     }));
-    started.rounds.news();
+    started.rounds.requestSync();
     started.rounds.begin(CompletableFuture.allOf(current, services.synced(), nodes.synced()));
     return started;
   }
@@ -121,7 +121,7 @@ public final class BalancerAddresses implements AutoCloseable {
       repeat();
       repeatLater();
     } else if (!responding.equals(before.responding)) {
-      rounds.news();
+      rounds.requestSync();
     }
   }
 
@@ -130,7 +130,7 @@ public final class BalancerAddresses implements AutoCloseable {
     boolean has = services.service(key).filter(service -> !Shares.addresses(service).isEmpty()).isPresent();
     boolean had = has ? !balanced.add(key) : balanced.remove(key);
     if (has || had) {
-      rounds.news();
+      rounds.requestSync();
     }
   }
 
@@ -277,7 +277,7 @@ public final class BalancerAddresses implements AutoCloseable {
 
   private void repeat() {
     repeatIsDue.set(true);
-    rounds.news();
+    rounds.requestSync();
   }
 
   private void announce(Map<String, Service> addresses, Optional<Neighbours> found)
@@ -321,7 +321,7 @@ public final class BalancerAddresses implements AutoCloseable {
 
   @Override
   public void close() {
-    silences.forEach(Runnable::run);
+    subscriptions.forEach(Runnable::run);
     rounds.close();
     probe.close();
     probe.standIns().forEach(this::giveUp);

@@ -18,7 +18,7 @@ import java.util.Optional;
  */
 record SecondOpinion(String sender, InetAddress address, Optional<String> holder) {
   private static final HexFormat CARD = HexFormat.ofDelimiter(":");
-  private static final String EVERYBODY = "ff:ff:ff:ff:ff:ff";
+  private static final String BROADCAST = "ff:ff:ff:ff:ff:ff";
   /** Other programs may use the same EtherType. */
   private static final int MAGIC = 0x4b4c_4231;
   private static final int CARD_BYTES = 6;
@@ -28,7 +28,7 @@ record SecondOpinion(String sender, InetAddress address, Optional<String> holder
   private static final int FRAME_BYTES = 41;
 
   static byte[] request(String sender, InetAddress address) {
-    return frame(EVERYBODY, sender, address, EVERYBODY);
+    return frame(BROADCAST, sender, address, BROADCAST);
   }
 
   /** Builds the response to this request. */
@@ -50,7 +50,7 @@ record SecondOpinion(String sender, InetAddress address, Optional<String> holder
     try {
       return Optional.of(new SecondOpinion(CARD.formatHex(frame, CARD_BYTES, 2 * CARD_BYTES),
           InetAddress.getByAddress(Arrays.copyOfRange(frame, start, start + Byte.toUnsignedInt(frame[LENGTH_OFFSET]))),
-          Optional.of(CARD.formatHex(frame, HOLDER_OFFSET, LENGTH_OFFSET)).filter(card -> !card.equals(EVERYBODY))));
+          Optional.of(CARD.formatHex(frame, HOLDER_OFFSET, LENGTH_OFFSET)).filter(card -> !card.equals(BROADCAST))));
     } catch (UnknownHostException wrongLength) {
       return Optional.empty();
     }

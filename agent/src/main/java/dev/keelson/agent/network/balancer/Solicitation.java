@@ -12,7 +12,7 @@ import java.util.Optional;
 /** Builds ARP requests and IPv6 neighbour solicitations, and parses their replies. */
 final class Solicitation {
   private static final HexFormat CARD = HexFormat.ofDelimiter(":");
-  private static final String EVERYBODY = "ff:ff:ff:ff:ff:ff";
+  private static final String BROADCAST = "ff:ff:ff:ff:ff:ff";
   /** The EtherType, then: Ethernet, IPv4, their address lengths, request. */
   private static final byte[] ARP_REQUEST = HexFormat.of().parseHex("08060001080006040001");
   private static final int ARP_BYTES = 42;
@@ -40,7 +40,7 @@ final class Solicitation {
           .map(own -> NeighbourDiscovery.solicitation(card, InetAddress.ofLiteral(own).getAddress(), address));
     }
     // An ARP probe (RFC 5227 §2.1.1) has no sender address, so it changes nobody's cache.
-    return Optional.of(ByteBuffer.allocate(ARP_BYTES).put(CARD.parseHex(holder.orElse(EVERYBODY))).put(card)
+    return Optional.of(ByteBuffer.allocate(ARP_BYTES).put(CARD.parseHex(holder.orElse(BROADCAST))).put(card)
         .put(ARP_REQUEST).put(card).put(ARP_BYTES - Integer.BYTES, address).array());
   }
 

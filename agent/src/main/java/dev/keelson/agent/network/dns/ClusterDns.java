@@ -87,8 +87,8 @@ public final class ClusterDns implements AutoCloseable {
 
   /** The first answer loads many classes. On a busy node that takes longer than clients wait. */
   private static void warmUp(Responder responder, String domain) throws IOException {
-    if (responder.read(DnsProbe.question(domain)) instanceof Responder.Read.Asked(var question)
-        && !question.takesTime()) {
+    if (responder.read(DnsProbe.question(domain)) instanceof Responder.Read.Valid(var question)
+        && !question.needsUpstream()) {
       var _ = responder.answer(question, true);
     }
   }
@@ -121,11 +121,11 @@ public final class ClusterDns implements AutoCloseable {
     var input = connection.getInputStream();
     for (var wire = Framing.read(input); wire.isPresent(); wire = Framing.read(input)) {
       switch (responder.read(wire.get())) {
-        case Responder.Read.Noise _ -> {
+        case Responder.Read.NotAQuery _ -> {
           return;
         }
-        case Responder.Read.Wrong(var answer) -> Framing.write(connection.getOutputStream(), answer.toWire());
-        case Responder.Read.Asked(var question) ->
+        case Responder.Read.Invalid(var answer) -> Framing.write(connection.getOutputStream(), answer.toWire());
+        case Responder.Read.Valid(var question) ->
             Framing.write(connection.getOutputStream(), responder.answer(question, false));
       }
     }

@@ -25,7 +25,7 @@ final class DatagramServer {
   private final Responder responder;
   private final DatagramChannel channel;
   private final Selector selector;
-  private final Semaphore freeQuestions = new Semaphore(WAITING_MAX);
+  private final Semaphore forwardingSlots = new Semaphore(WAITING_MAX);
   private final Thread receiver = Thread.ofPlatform().daemon().name("dns").unstarted(this::run);
   private volatile boolean draining;
 
@@ -47,7 +47,7 @@ final class DatagramServer {
     var buffer = new byte[DATAGRAM_MAX];
     try (channel; selector) {
       while (channel.isOpen()) {
-        boolean isLast = draining && freeQuestions.availablePermits() == WAITING_MAX;
+        boolean isLast = draining && forwardingSlots.availablePermits() == WAITING_MAX;
         if (!answerNext(buffer)) {
           if (isLast) {
             return;
@@ -78,11 +78,11 @@ final class DatagramServer {
 
   private void answer(byte[] wire, SocketAddress client) throws IOException {
     switch (responder.read(wire)) {
-      case Responder.Read.Noise _ -> { }
-      case Responder.Read.Wrong(var answer) -> send(answer.toWire(), client);
-      case Responder.Read.Asked(var question) when !question.takesTime() ->
+      case Responder.Read.NotAQuery _ -> { }
+      case Responder.Read.Invalid(var answer) -> send(answer.toWire(), client);
+      case Responder.Read.Valid(var question) when !question.needsUpstream() ->
           send(responder.answer(question, true), client);
-      case Responder.Read.Asked(var question) ->
+      case Responder.Read.Valid(var question) ->
           inTheBackground(() -> send(responder.answer(question, true), client));
     }
   }
@@ -97,7 +97,7 @@ final class DatagramServer {
   }
 
   private void inTheBackground(Waiting work) {
-    if (!freeQuestions.tryAcquire()) {
+    if (!forwardingSlots.tryAcquire()) {
       return;
     }
     Threads.start("dns question", () -> {
@@ -106,7 +106,7 @@ final class DatagramServer {
       } catch (IOException | RuntimeException gone) {
         LOG.debug("Failed to send a DNS response: {}", gone.getMessage());
       } finally {
-        freeQuestions.release();
+        forwardingSlots.release();
         if (draining) {
           selector.wakeup();
         }

@@ -30,7 +30,7 @@ public final class RecordFeed {
   public static void write(ServiceBook services, OutputStream stream) {
     Set<ObjectKey> due = ConcurrentHashMap.newKeySet();
     var changed = new Semaphore(0);
-    var silence = services.listen(key -> {
+    var unsubscribe = services.listen(key -> {
       due.add(key);
       changed.release();
     });
@@ -49,7 +49,7 @@ public final class RecordFeed {
     } catch (IOException | ExecutionException gone) {
       // The server has exited. DnsProcess reports that.
     } finally {
-      silence.run();
+      unsubscribe.run();
     }
   }
 

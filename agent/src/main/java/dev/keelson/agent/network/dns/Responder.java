@@ -43,7 +43,7 @@ final class Responder {
   /** A parsed query, with the result of its lookup in the cluster's zone. */
   record Question(Message message, Record record, Answer answer) {
     /** Whether the query may need an upstream server. */
-    boolean takesTime() {
+    boolean needsUpstream() {
       return answer instanceof Answer.Foreign || answer instanceof Answer.Alias;
     }
 
@@ -55,36 +55,36 @@ final class Responder {
   /** The result of parsing a message. */
   sealed interface Read {
     /** A valid query. */
-    record Asked(Question question) implements Read {}
+    record Valid(Question question) implements Read {}
 
     /** An invalid or unsupported query, with its error response. */
-    record Wrong(Message answer) implements Read {}
+    record Invalid(Message answer) implements Read {}
 
     /** Not a query. It gets no response, or two servers could send messages to each other forever. */
-    record Noise() implements Read {}
+    record NotAQuery() implements Read {}
   }
 
   Read read(byte[] wire) {
     if (wire.length < HEADER_BYTES || (wire[2] & 0x80) != 0) {
-      return new Read.Noise();
+      return new Read.NotAQuery();
     }
     Message message;
     try {
       message = new Message(wire);
     } catch (IOException | RuntimeException _) {
-      return new Read.Wrong(bare(wire, Rcode.FORMERR));
+      return new Read.Invalid(bare(wire, Rcode.FORMERR));
     }
     var question = Optional.ofNullable(message.getQuestion());
     if (message.getHeader().getOpcode() != Opcode.QUERY) {
-      return new Read.Wrong(bare(wire, Rcode.NOTIMP));
+      return new Read.Invalid(bare(wire, Rcode.NOTIMP));
     }
     if (message.getHeader().getCount(Section.QUESTION) != 1 || question.isEmpty()) {
-      return new Read.Wrong(bare(wire, Rcode.FORMERR));
+      return new Read.Invalid(bare(wire, Rcode.FORMERR));
     }
     if (question.get().getDClass() != DClass.IN) {
-      return new Read.Wrong(bare(wire, Rcode.REFUSED));
+      return new Read.Invalid(bare(wire, Rcode.REFUSED));
     }
-    return new Read.Asked(new Question(message, question.get(),
+    return new Read.Valid(new Question(message, question.get(),
         zone.find(question.get().getName(), question.get().getType())));
   }
 
@@ -96,7 +96,7 @@ final class Responder {
     return message;
   }
 
-  /** Builds the response. Blocks if {@link Question#takesTime}. */
+  /** Builds the response. Blocks if {@link Question#needsUpstream}. */
   byte[] answer(Question question, boolean datagram) {
     int offered = Optional.ofNullable(question.message().getOPT()).map(OPTRecord::getPayloadSize).orElse(0);
     int sizeMax = datagram ? Math.clamp(offered, DATAGRAM_USUAL, DATAGRAM_MAX) : Message.MAXLENGTH;

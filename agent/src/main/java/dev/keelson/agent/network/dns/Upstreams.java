@@ -30,7 +30,7 @@ final class Upstreams {
   private static final Logger LOG = LoggerFactory.getLogger(Upstreams.class);
 
   /** The timeout for each attempt. Clients' resolvers give up after 5 s. */
-  private static final Duration PATIENCE = Duration.ofSeconds(2);
+  private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
   /** How long a server that did not respond is tried last, so that not every query waits for its timeout. */
   private static final Duration SILENCE = Duration.ofSeconds(10);
@@ -116,7 +116,7 @@ final class Upstreams {
   private static Message byDatagram(InetSocketAddress server, Message query) throws IOException {
     try (var socket = new DatagramSocket()) {
       socket.connect(server);
-      socket.setSoTimeout((int) PATIENCE.toMillis());
+      socket.setSoTimeout((int) TIMEOUT.toMillis());
       var wire = query.toWire();
       socket.send(new DatagramPacket(wire, wire.length));
       var packet = new DatagramPacket(new byte[DATAGRAM_MAX], DATAGRAM_MAX);
@@ -127,8 +127,8 @@ final class Upstreams {
 
   private static Message byConnection(InetSocketAddress server, Message query) throws IOException {
     try (var socket = new Socket()) {
-      socket.connect(server, (int) PATIENCE.toMillis());
-      socket.setSoTimeout((int) PATIENCE.toMillis());
+      socket.connect(server, (int) TIMEOUT.toMillis());
+      socket.setSoTimeout((int) TIMEOUT.toMillis());
       Framing.write(socket.getOutputStream(), query.toWire());
       return checked(query, new Message(Framing.read(socket.getInputStream())
           .orElseThrow(() -> new IOException("the server closed the connection without a response"))));

@@ -38,7 +38,7 @@ public final class RuleSync implements AutoCloseable {
 
   private final String name;
   private final Work work;
-  private final Duration healing;
+  private final Duration resyncPeriod;
   private final InstantSource clock;
   private final RuleReporter reporter;
   private final Time time;
@@ -50,7 +50,7 @@ public final class RuleSync implements AutoCloseable {
   private boolean damaged;
   private Instant watched = Instant.MIN;
   /** When all rules were last written. */
-  private Instant healed = Instant.MIN;
+  private Instant lastResync = Instant.MIN;
   private long roundEndedNanos;
   /** The next round waits this long after the last one, even if there is a change. */
   private Duration pause = Duration.ZERO;
@@ -78,18 +78,18 @@ public final class RuleSync implements AutoCloseable {
    * Does nothing before {@link #begin}.
    *
    * @param name the name of the rules, for logs
-   * @param healing the time between full rewrites
+   * @param resyncPeriod the time between full rewrites
    */
-  public RuleSync(String name, Work work, Duration healing, InstantSource clock, RuleReporter reporter) {
-    this(name, work, healing, OVERDUE, clock, reporter, Workers.SYSTEM);
+  public RuleSync(String name, Work work, Duration resyncPeriod, InstantSource clock, RuleReporter reporter) {
+    this(name, work, resyncPeriod, OVERDUE, clock, reporter, Workers.SYSTEM);
   }
 
-  RuleSync(String name, Work work, Duration healing, Duration overdue, InstantSource clock, RuleReporter reporter,
+  RuleSync(String name, Work work, Duration resyncPeriod, Duration overdue, InstantSource clock, RuleReporter reporter,
       Workers workers) {
     this.name = name;
     this.overdue = overdue;
     this.work = work;
-    this.healing = healing;
+    this.resyncPeriod = resyncPeriod;
     this.clock = clock;
     this.reporter = reporter;
     this.time = workers.clock();
@@ -100,7 +100,7 @@ public final class RuleSync implements AutoCloseable {
   public void begin(CompletableFuture<?> known) {
     var _ = known.whenComplete((_, failed) -> {
       if (failed == null) {
-        healed = clock.instant();
+        lastResync = clock.instant();
         roundEndedNanos = time.monotonicNanos();
         worker.start();
       } else {
@@ -110,7 +110,7 @@ public final class RuleSync implements AutoCloseable {
   }
 
   /** Causes a call of {@link Work#apply}. */
-  public void news() {
+  public void requestSync() {
     if (!changed.getAndSet(true)) {
       worker.wake();
     }
@@ -129,9 +129,9 @@ public final class RuleSync implements AutoCloseable {
   private Next run() throws InterruptedException {
     try {
       if (!untilNextRound().isPositive()) {
-        boolean news = changed.getAndSet(false);
-        pause = round(news) ? Duration.ZERO : PAUSE;
-        if (news) {
+        boolean hasChange = changed.getAndSet(false);
+        pause = round(hasChange) ? Duration.ZERO : PAUSE;
+        if (hasChange) {
           pause = pause.plus(work.pauseAfterChange(clock.instant()));
         }
         roundEndedNanos = time.monotonicNanos();
@@ -144,26 +144,26 @@ public final class RuleSync implements AutoCloseable {
   }
 
   private Duration untilNextRound() {
-    var rest = changed.get() ? pause : pause.plus(healing.compareTo(WATCH) < 0 ? healing : WATCH);
+    var rest = changed.get() ? pause : pause.plus(resyncPeriod.compareTo(WATCH) < 0 ? resyncPeriod : WATCH);
     return rest.minusNanos(time.monotonicNanos() - roundEndedNanos);
   }
 
   /** Returns whether the round has succeeded. */
-  private boolean round(boolean news) throws InterruptedException {
+  private boolean round(boolean hasChange) throws InterruptedException {
     try {
-      if (!damaged && (!news || clock.instant().isAfter(watched.plus(WATCH)))) {
+      if (!damaged && (!hasChange || clock.instant().isAfter(watched.plus(WATCH)))) {
         watched = clock.instant();
         damaged = !work.isIntact();
       }
-      boolean due = damaged || !clock.instant().isBefore(healed.plus(healing));
-      if (news || due) {
-        write(news, due);
+      boolean due = damaged || !clock.instant().isBefore(lastResync.plus(resyncPeriod));
+      if (hasChange || due) {
+        write(hasChange, due);
       }
       damaged = false;
       failures.set(0);
       reporter.health().working();
       if (due) {
-        healed = clock.instant();
+        lastResync = clock.instant();
       }
       return true;
     } catch (IOException | RuntimeException failed) {
@@ -173,7 +173,7 @@ public final class RuleSync implements AutoCloseable {
     }
   }
 
-  private void write(boolean news, boolean all) throws IOException, InterruptedException {
+  private void write(boolean hasChange, boolean all) throws IOException, InterruptedException {
     var round = new CompletableFuture<Boolean>().completeOnTimeout(true, overdue.toMillis(), TimeUnit.MILLISECONDS);
     var reported = round.thenAccept(timedOut -> {
       if (timedOut) {
@@ -183,7 +183,7 @@ public final class RuleSync implements AutoCloseable {
       }
     });
     try {
-      if (news) {
+      if (hasChange) {
         work.apply();
       }
       if (all) {

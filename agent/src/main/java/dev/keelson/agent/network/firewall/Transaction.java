@@ -12,7 +12,7 @@ import java.util.TreeMap;
  * change, and existing connections are not affected. Each instance lives for one call.
  */
 public final class Transaction {
-  private static final String SAYS = "written by Keelson's node agent, which replaces what others write here";
+  private static final String TABLE_COMMENT = "written by Keelson's node agent, which replaces what others write here";
 
   private final StringBuilder text = new StringBuilder();
   private final RuleSet target;
@@ -54,7 +54,7 @@ public final class Transaction {
   }
 
   private String whole() {
-    line("add table", "{ comment \"" + SAYS + "\"; }");
+    line("add table", "{ comment \"" + TABLE_COMMENT + "\"; }");
     target.containers().forEach((name, container) -> {
       addContainer(name, container);
       if (!container.filledByPackets()) {

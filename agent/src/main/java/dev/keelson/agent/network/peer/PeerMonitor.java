@@ -51,7 +51,7 @@ public final class PeerMonitor implements AutoCloseable {
   private final TypedInformer<Node> nodes;
   private final Time time;
   private final Listener listener;
-  private final Runnable silence;
+  private final Runnable unsubscribe;
   private final Worker worker =
       Workers.SYSTEM.named("peer monitor").dieOnFailure().backoff(BACKOFF).cleanUp(this::release).build(this::run);
   private final AtomicBoolean nodesChanged = new AtomicBoolean(true);
@@ -83,7 +83,7 @@ public final class PeerMonitor implements AutoCloseable {
     this.time = time;
     this.listener = listener;
     this.listeners = new ProbeListeners(settings.tools());
-    this.silence = nodes.listen((before, after) -> {
+    this.unsubscribe = nodes.listen((before, after) -> {
       if (!before.map(PeerMonitor::inputs).equals(after.map(PeerMonitor::inputs))) {
         nodesChanged.set(true);
         worker.wake();
@@ -241,7 +241,7 @@ public final class PeerMonitor implements AutoCloseable {
 
   @Override
   public void close() {
-    silence.run();
+    unsubscribe.run();
     worker.close();
   }
 }

@@ -64,7 +64,7 @@ public final class FormerNetworks {
       for (var former : link.path("addr_info").valueStream().filter(each -> isFormer(each, podNetworks)).toList()) {
         var local = former.path("local").asText();
         var length = "/" + former.path("prefixlen").asInt();
-        podNetworks.stream().filter(network -> tunnel && Peer.areAlike(network, local)).forEach(network ->
+        podNetworks.stream().filter(network -> tunnel && Peer.sameFamily(network, local)).forEach(network ->
             commands.add(List.of("ip", "addr", "replace", network.replaceFirst("/.*", length), "dev", device)));
         commands.add(List.of("ip", "addr", "del", local + length, "dev", device));
       }

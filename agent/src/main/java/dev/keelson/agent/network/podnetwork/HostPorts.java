@@ -68,7 +68,7 @@ final class HostPorts {
 
   /** Returns input for {@code nft -f -} that must follow the rules of {@link Masquerade} for this pod network. */
   String rules(String podNetwork) {
-    boolean six = Peer.isSix(podNetwork);
+    boolean six = Peer.isIpv6(podNetwork);
     var mappings = byPodUid.values().stream().flatMap(List::stream)
         .filter(each -> IpSyntax.contains(podNetwork, each.address() + (six ? "/128" : "/32"))).toList();
     if (mappings.isEmpty()) {

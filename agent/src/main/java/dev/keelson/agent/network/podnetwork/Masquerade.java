@@ -31,9 +31,9 @@ final class Masquerade {
             : network.toString()).sorted().toList();
     var text = new StringBuilder();
     for (var network : own.toList()) {
-      boolean six = Peer.isSix(network);
+      boolean six = Peer.isIpv6(network);
       text.append(table(six ? "ip6" : "ip", network, six ? "ff00::/8" : "224.0.0.0/4",
-          inside.stream().filter(address -> Peer.isSix(address) == six).toList()));
+          inside.stream().filter(address -> Peer.isIpv6(address) == six).toList()));
     }
     return text.toString();
   }

@@ -32,15 +32,15 @@ record Peer(String name, List<String> addresses, List<String> podNetworks) {
 
   /** Returns the node's address in the IP family of the network. */
   Optional<String> gateway(String network) {
-    return addresses.stream().filter(address -> areAlike(address, network)).findFirst();
+    return addresses.stream().filter(address -> sameFamily(address, network)).findFirst();
   }
 
   /** Whether both are IPv4, or both IPv6. */
-  static boolean areAlike(String one, String other) {
-    return isSix(one) == isSix(other);
+  static boolean sameFamily(String one, String other) {
+    return isIpv6(one) == isIpv6(other);
   }
 
-  static boolean isSix(String address) {
+  static boolean isIpv6(String address) {
     return address.indexOf(':') >= 0;
   }
 }

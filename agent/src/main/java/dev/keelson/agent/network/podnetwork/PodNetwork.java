@@ -46,7 +46,7 @@ public final class PodNetwork implements AutoCloseable {
   private final RuleReporter reporter;
   private final RuleSync rounds;
   private final CompletableFuture<Void> guarded;
-  private final Runnable silence;
+  private final Runnable unsubscribe;
   private final CompletableFuture<Void> ready = new CompletableFuture<>();
   /** Why the pods of a node had no route in the last round, so that each cause is reported once. */
   private Map<String, String> unrouted = Map.of();
@@ -69,15 +69,15 @@ public final class PodNetwork implements AutoCloseable {
     this.nodes = nodes;
     this.reporter = reporter;
     this.rounds = new RuleSync("the pod network", new Writing(), ROUND, clock, reporter);
-    this.routing = new Routing(tools, rounds::news);
+    this.routing = new Routing(tools, rounds::requestSync);
     this.wireGuard = new WireGuard(tools, settings.client(), clock);
     this.table = new NetworkTable(tools, hostPorts);
     this.firewall = new HostFirewall(tools, settings.state());
     this.guarded = guarded;
-    var _ = guarded.thenRun(rounds::news);
-    this.silence = nodes.listen((before, after) -> {
+    var _ = guarded.thenRun(rounds::requestSync);
+    this.unsubscribe = nodes.listen((before, after) -> {
       if (!before.map(PodNetwork::inputs).equals(after.map(PodNetwork::inputs))) {
-        rounds.news();
+        rounds.requestSync();
       }
     });
   }
@@ -102,7 +102,7 @@ public final class PodNetwork implements AutoCloseable {
   public static PodNetwork start(NetworkSettings settings, TypedInformer<Node> nodes, CompletableFuture<Void> guarded,
       InstantSource clock, RuleReporter reporter) {
     var network = new PodNetwork(settings, nodes, guarded, clock, reporter);
-    network.rounds.news();
+    network.rounds.requestSync();
     network.rounds.begin(nodes.synced());
     return network;
   }
@@ -125,7 +125,7 @@ public final class PodNetwork implements AutoCloseable {
   /** Handles an event of the informer for this node's pods. */
   public void podChanged(Optional<Pod> before, Optional<Pod> after) {
     if (hostPorts.podChanged(before, after)) {
-      rounds.news();
+      rounds.requestSync();
     }
   }
 
@@ -133,7 +133,7 @@ public final class PodNetwork implements AutoCloseable {
   public void checkPath(Network podNetwork) throws InterruptedException {
     try {
       if (!routing.checkPath(podNetwork.toString())) {
-        rounds.news();
+        rounds.requestSync();
       }
     } catch (ToolFailure failed) {
       LOG.debug("Failed to look up the route to {}: {}", podNetwork, failed.getMessage());
@@ -158,7 +158,7 @@ public final class PodNetwork implements AutoCloseable {
       } else if (kernel.isPresent() && !settings.directories().foreignFiles().equals(ignored)) {
         return false;
       } else if (kernel.isPresent() && ready.isDone() && settings.directories().isEdited()) {
-        rounds.news();
+        rounds.requestSync();
       }
       return kernel.isEmpty() || (kernel.get().off(tools).isEmpty() && table.isIntact() && firewall.isUnchanged());
     }
@@ -260,7 +260,7 @@ public final class PodNetwork implements AutoCloseable {
     boolean bridge = topology.mode() != Mode.NONE
         || (hasRulesForPods(node) && KernelSettings.hasBridgeFilter(KernelSettings.NET, tools));
     var wanted = new KernelSettings(KernelSettings.NET, bridge,
-        topology.self().podNetworks().stream().anyMatch(Peer::isSix), ClusterNetwork.of(node).serviceProxy());
+        topology.self().podNetworks().stream().anyMatch(Peer::isIpv6), ClusterNetwork.of(node).serviceProxy());
     kernel = Optional.of(wanted);
     wanted.apply(tools);
     if (wanted.proxy()) {
@@ -303,7 +303,7 @@ public final class PodNetwork implements AutoCloseable {
 
   private Topology topology(Node node, List<Peer> peers) throws IOException, InterruptedException {
     var self = peers.stream().filter(peer -> peer.name().equals(settings.nodeName())).findFirst().orElseThrow();
-    var routes = self.addresses().stream().anyMatch(Peer::isSix) ? tools.run("ip", "-j", "-6", "route", "show") : "[]";
+    var routes = self.addresses().stream().anyMatch(Peer::isIpv6) ? tools.run("ip", "-j", "-6", "route", "show") : "[]";
     var links = JSON.readTree(tools.run("ip", "-d", "-j", "addr", "show"));
     return new Topology(ClusterNetwork.of(node).mode(), self, peers,
         Underlay.of(links, JSON.readTree(routes), self.addresses()), links, settings.mtuMax());
@@ -323,7 +323,7 @@ public final class PodNetwork implements AutoCloseable {
 
   @Override
   public void close() {
-    silence.run();
+    unsubscribe.run();
     rounds.close();
     routing.close();
   }

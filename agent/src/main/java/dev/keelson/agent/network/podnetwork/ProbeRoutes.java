@@ -39,7 +39,7 @@ final class ProbeRoutes {
       write(gateways, before.orElse(Map.of()));
     }
     // Check each time, because systemd-networkd deletes the rules of others when it restarts.
-    for (var family : gateways.keySet().stream().map(each -> Peer.isSix(each) ? "-6" : "-4").distinct().toList()) {
+    for (var family : gateways.keySet().stream().map(each -> Peer.isIpv6(each) ? "-6" : "-4").distinct().toList()) {
       var present = tables(tools, family);
       for (var path : Path.values()) {
         var number = Integer.toString(path.port);
@@ -56,7 +56,7 @@ final class ProbeRoutes {
     var bridge = new StringBuilder();
     var ip = new StringBuilder();
     gateways.forEach((network, gateway) -> {
-      Tunnel.meet(gateway).forEach(command -> (command.getFirst().equals("ip") ? ip : bridge)
+      Tunnel.addPeer(gateway).forEach(command -> (command.getFirst().equals("ip") ? ip : bridge)
           .append(String.join(" ", command.subList(1, command.size()))).append('\n'));
       ip.append("""
           route replace %1$s via %2$s table %3$d
@@ -69,7 +69,7 @@ final class ProbeRoutes {
     for (var network : before.keySet()) {
       if (!gateways.containsKey(network)) {
         for (var path : Path.values()) {
-          tools.run("ip", Peer.isSix(network) ? "-6" : "-4", "route", "flush", "table", Integer.toString(path.port),
+          tools.run("ip", Peer.isIpv6(network) ? "-6" : "-4", "route", "flush", "table", Integer.toString(path.port),
               Tunnel.ownAddress(network));
         }
       }

@@ -64,7 +64,7 @@ final class Routes {
         steps.add(List.of(List.of("ip", "route", "del", network, "proto", PROTOCOL)));
       }
       if (hop.tunnelled() && !hops.contains(hop)) {
-        steps.add(Tunnel.forget(hop.gateway()));
+        steps.add(Tunnel.removePeer(hop.gateway()));
       }
     });
     wanted.forEach((network, hop) -> {
@@ -76,7 +76,7 @@ final class Routes {
           ? List.of("ip", "route", "replace", network, "dev", WireGuard.DEVICE, "proto", PROTOCOL)
           : List.of("ip", "route", "replace", network, "via", gateway, "proto", PROTOCOL);
       steps.add(hop.tunnelled()
-          ? Stream.concat(Tunnel.meet(hop.gateway()).stream(), Stream.of(Stream.concat(
+          ? Stream.concat(Tunnel.addPeer(hop.gateway()).stream(), Stream.of(Stream.concat(
               route.stream(), Stream.of("dev", Tunnel.device(hop.gateway()), "onlink")).toList())).toList()
           : List.of(route));
     });

@@ -46,7 +46,7 @@ final class Routing implements AutoCloseable {
 
     boolean tunnels(Underlay underlay) {
       return topology.mode() == Mode.VXLAN || wanted.values().stream()
-          .anyMatch(hop -> hop.tunnelled() && Peer.areAlike(hop.gateway(), underlay.address()));
+          .anyMatch(hop -> hop.tunnelled() && Peer.sameFamily(hop.gateway(), underlay.address()));
     }
 
     /** Returns the MTU of the path to any other pod; empty if it is unknown. */
@@ -102,7 +102,7 @@ final class Routing implements AutoCloseable {
   boolean checkPath(String network) throws ToolFailure, InterruptedException {
     probe.repeat(network);
     return !routed.contains(network) || !tools.run(
-        "ip", Peer.isSix(network) ? "-6" : "-4", "route", "show", "proto", Routes.PROTOCOL, network).isBlank();
+        "ip", Peer.isIpv6(network) ? "-6" : "-4", "route", "show", "proto", Routes.PROTOCOL, network).isBlank();
   }
 
   /** Writes the routes, and returns the error for each network that has none. Others are not affected. */
@@ -111,12 +111,12 @@ final class Routing implements AutoCloseable {
     var present = new TreeMap<>(plan.present());
     for (var underlay : plan.topology().underlays()) {
       try {
-        if ((plan.tunnels(underlay) || isProbed(plan, underlay)) && dig(plan.topology(), underlay)) {
-          present.values().removeIf(hop -> hop.tunnelled() && Peer.areAlike(hop.gateway(), underlay.address()));
+        if ((plan.tunnels(underlay) || isProbed(plan, underlay)) && createTunnel(plan.topology(), underlay)) {
+          present.values().removeIf(hop -> hop.tunnelled() && Peer.sameFamily(hop.gateway(), underlay.address()));
         }
       } catch (ToolFailure failed) {
         plan.wanted().forEach((network, hop) -> {
-          if (hop.tunnelled() && Peer.areAlike(hop.gateway(), underlay.address())) {
+          if (hop.tunnelled() && Peer.sameFamily(hop.gateway(), underlay.address())) {
             failures.put(network, String.valueOf(failed.getMessage()));
           }
         });
@@ -140,7 +140,7 @@ final class Routing implements AutoCloseable {
   }
 
   private static boolean isProbed(Plan plan, Underlay underlay) {
-    return probedGateways(plan).values().stream().anyMatch(gateway -> Peer.areAlike(gateway, underlay.address()));
+    return probedGateways(plan).values().stream().anyMatch(gateway -> Peer.sameFamily(gateway, underlay.address()));
   }
 
   /** Returns the addresses of the nodes in this node's subnet, by pod network. */
@@ -150,7 +150,7 @@ final class Routing implements AutoCloseable {
     plan.wanted().forEach((network, hop) -> {
       if (topology.mode() == Mode.AUTO && topology.ownNetwork(network).isPresent()
           && topology.underlays().stream().anyMatch(underlay ->
-              Peer.areAlike(underlay.address(), network) && underlay.reaches(hop.gateway()))) {
+              Peer.sameFamily(underlay.address(), network) && underlay.reaches(hop.gateway()))) {
         gateways.put(network, hop.gateway());
       }
     });
@@ -158,7 +158,7 @@ final class Routing implements AutoCloseable {
   }
 
   /** Creates this node's end of the tunnel unless it is correct, and returns whether it did. Old routes are lost. */
-  private boolean dig(Topology topology, Underlay underlay) throws ToolFailure, InterruptedException {
+  private boolean createTunnel(Topology topology, Underlay underlay) throws ToolFailure, InterruptedException {
     var own = topology.ownNetwork(underlay.address());
     if (own.isEmpty() || Tunnel.fits(topology.links(), underlay)) {
       return false;

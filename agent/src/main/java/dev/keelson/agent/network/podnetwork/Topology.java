@@ -25,13 +25,13 @@ record Topology(Mode mode, Peer self, List<Peer> peers, List<Underlay> underlays
 
   /** Whether no router is between this node and the address. */
   boolean isNear(String address) {
-    return underlays.stream().filter(underlay -> Peer.areAlike(underlay.address(), address))
+    return underlays.stream().filter(underlay -> Peer.sameFamily(underlay.address(), address))
         .allMatch(underlay -> underlay.reaches(address));
   }
 
   /** Returns this node's pod network in the family of the address. */
   Optional<String> ownNetwork(String address) {
-    return self.podNetworks().stream().filter(network -> Peer.areAlike(network, address)).findFirst();
+    return self.podNetworks().stream().filter(network -> Peer.sameFamily(network, address)).findFirst();
   }
 
   int limit(int mtu) {

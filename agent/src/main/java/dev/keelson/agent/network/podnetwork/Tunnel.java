@@ -46,12 +46,12 @@ final class Tunnel {
 
   /** Returns the name of the device for nodes with addresses of this family. */
   static String device(String address) {
-    return Peer.isSix(address) ? DEVICE_OF_SIX : DEVICE;
+    return Peer.isIpv6(address) ? DEVICE_OF_SIX : DEVICE;
   }
 
   /** Returns the MTU inside the tunnel. */
   static int mtu(Underlay underlay) {
-    return underlay.mtu() - (Peer.isSix(underlay.address()) ? HEADER_BYTES_OF_SIX : HEADER_BYTES);
+    return underlay.mtu() - (Peer.isIpv6(underlay.address()) ? HEADER_BYTES_OF_SIX : HEADER_BYTES);
   }
 
   /**
@@ -61,7 +61,7 @@ final class Tunnel {
   static boolean fits(JsonNode listing, Underlay underlay) {
     return listing.valueStream().anyMatch(link -> link.path("ifname").asText().equals(device(underlay.address()))
         && link.path("mtu").asInt() == mtu(underlay)
-        && link.path("linkinfo").path("info_data").path(Peer.isSix(underlay.address()) ? "local6" : "local").asText()
+        && link.path("linkinfo").path("info_data").path(Peer.isIpv6(underlay.address()) ? "local6" : "local").asText()
             .equals(underlay.address())
         && link.path("flags").valueStream().anyMatch(flag -> flag.asText().equals("UP")));
   }
@@ -74,10 +74,10 @@ final class Tunnel {
   static List<List<String>> open(Underlay underlay, String podNetwork) {
     var device = device(underlay.address());
     return List.of(
-        List.of("ip", "link", "add", device, "address", card(hop(underlay.address())), "mtu",
+        List.of("ip", "link", "add", device, "address", macAddress(hop(underlay.address())), "mtu",
             Integer.toString(mtu(underlay)), "type", "vxlan", "id", ID, "local", underlay.address(),
             "dev", underlay.device(), "dstport", Integer.toString(PORT), "nolearning"),
-        Peer.isSix(podNetwork)
+        Peer.isIpv6(podNetwork)
             ? List.of("ip", "addr", "add", ownAddress(podNetwork) + "/128", "dev", device, "nodad")
             : List.of("ip", "addr", "add", ownAddress(podNetwork) + "/32", "dev", device),
         List.of("ip", "link", "set", device, "up"));
@@ -89,17 +89,17 @@ final class Tunnel {
   }
 
   /** Returns the commands that add the forwarding and neighbour entries for another node's end. */
-  static List<List<String>> meet(String gateway) {
-    var card = card(hop(gateway));
+  static List<List<String>> addPeer(String gateway) {
+    var mac = macAddress(hop(gateway));
     return List.of(
-        List.of("bridge", "fdb", "replace", card, "dev", device(gateway), "dst", gateway, "self", "permanent"),
-        List.of("ip", "neigh", "replace", hop(gateway), "lladdr", card, "dev", device(gateway), "nud", "permanent"));
+        List.of("bridge", "fdb", "replace", mac, "dev", device(gateway), "dst", gateway, "self", "permanent"),
+        List.of("ip", "neigh", "replace", hop(gateway), "lladdr", mac, "dev", device(gateway), "nud", "permanent"));
   }
 
   /** Returns the commands that delete the forwarding and neighbour entries for a route's hop. */
-  static List<List<String>> forget(String hop) {
+  static List<List<String>> removePeer(String hop) {
     return List.of(
-        List.of("bridge", "fdb", "del", card(hop), "dev", device(hop), "self"),
+        List.of("bridge", "fdb", "del", macAddress(hop), "dev", device(hop), "self"),
         List.of("ip", "neigh", "del", hop, "dev", device(hop)));
   }
 
@@ -108,7 +108,7 @@ final class Tunnel {
    * from it, because Linux rejects a gateway that it already reaches through another device.
    */
   static String hop(String gateway) {
-    if (!Peer.isSix(gateway)) {
+    if (!Peer.isIpv6(gateway)) {
       return gateway;
     }
     var digest = UUID.nameUUIDFromBytes(InetAddress.ofLiteral(gateway).getAddress()).toString();
@@ -117,10 +117,10 @@ final class Tunnel {
   }
 
   /** Derives a MAC address; for IPv4 in the same way as the CNI reference plugins do from a pod's address. */
-  private static String card(String hop) {
+  private static String macAddress(String hop) {
     var bytes = InetAddress.ofLiteral(hop).getAddress();
     var digits = HexFormat.ofDelimiter(":");
-    return Peer.isSix(hop) ? "0a:" + digits.formatHex(bytes, DIGEST_FROM, bytes.length)
+    return Peer.isIpv6(hop) ? "0a:" + digits.formatHex(bytes, DIGEST_FROM, bytes.length)
         : "0a:58:" + digits.formatHex(bytes);
   }
 }

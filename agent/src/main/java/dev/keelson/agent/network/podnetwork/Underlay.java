@@ -28,13 +28,13 @@ record Underlay(String device, String address, List<String> networks, int mtu) {
         .filter(each -> addresses.contains(each.path("local").asText()))
         .map(each -> of(link, each, routes))).toList();
     return Stream.of(false, true)
-        .flatMap(six -> all.stream().filter(each -> Peer.isSix(each.address()) == six).limit(1)).toList();
+        .flatMap(six -> all.stream().filter(each -> Peer.isIpv6(each.address()) == six).limit(1)).toList();
   }
 
   private static Underlay of(JsonNode link, JsonNode info, JsonNode routes) {
     var device = link.path("ifname").asText();
     var address = info.path("local").asText();
-    var near = Peer.isSix(address) ? routes.valueStream()
+    var near = Peer.isIpv6(address) ? routes.valueStream()
         .filter(route -> route.path("dev").asText().equals(device) && !route.has("gateway"))
         .map(route -> route.path("dst").asText()).filter(network -> network.contains("/")) : Stream.<String>of();
     return new Underlay(device, address,
@@ -45,6 +45,6 @@ record Underlay(String device, String address, List<String> networks, int mtu) {
   /** Whether no router is between the node and that address. */
   boolean reaches(String other) {
     return other.equals(address) || networks.stream().anyMatch(network ->
-        IpSyntax.contains(network, other + (Peer.isSix(other) ? "/128" : "/32")));
+        IpSyntax.contains(network, other + (Peer.isIpv6(other) ? "/128" : "/32")));
   }
 }

@@ -83,7 +83,7 @@ final class WireGuard {
       tools.feed(configuration, "wg", "syncconf", DEVICE, "/dev/stdin");
       if (!fits) {
         tools.feed(topology.self().podNetworks().stream()
-            .map(network -> "addr replace " + Tunnel.ownAddress(network) + (Peer.isSix(network) ? "/128 nodad" : "/32")
+            .map(network -> "addr replace " + Tunnel.ownAddress(network) + (Peer.isIpv6(network) ? "/128 nodad" : "/32")
                 + " dev " + DEVICE + "\n").collect(Collectors.joining())
             + "link set " + DEVICE + " mtu " + mtu(topology) + " up\n", "ip", "-batch", "-");
       }

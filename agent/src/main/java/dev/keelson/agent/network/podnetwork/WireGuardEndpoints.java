@@ -40,10 +40,10 @@ final class WireGuardEndpoints {
     var own = topology.self().addresses();
     var internal = own.stream().flatMap(address -> peer.gateway(address).stream()).limit(1).toList();
     var external = peerExternal.stream()
-        .filter(address -> own.stream().anyMatch(each -> Peer.areAlike(each, address))).limit(2).toList();
+        .filter(address -> own.stream().anyMatch(each -> Peer.sameFamily(each, address))).limit(2).toList();
     boolean near = internal.stream().anyMatch(topology::isNear) || external.stream().anyMatch(ownExternal::contains);
     return (near ? Stream.of(internal, external) : Stream.of(external, internal)).flatMap(List::stream).distinct()
-        .map(address -> (Peer.isSix(address) ? "[" + address + "]" : address) + ":" + WireGuard.PORT).toList();
+        .map(address -> (Peer.isIpv6(address) ? "[" + address + "]" : address) + ":" + WireGuard.PORT).toList();
   }
 
   /** Returns the endpoints to write. All maps are by public key. */

@@ -48,7 +48,7 @@ enum Direction {
   }
 
   /** Returns the addresses of a pod that the API does not list, such as link-local and multicast ones. */
-  List<String> nameless(Family family) {
+  List<String> unlistedAddresses(Family family) {
     return switch (family) {
       case IPV4 -> this == INGRESS ? List.of("224.0.0.0/4", "255.255.255.255") : List.of();
       case IPV6 -> this == INGRESS ? List.of("fe80::/10", "ff00::/8") : List.of("fe80::/10");
@@ -61,7 +61,7 @@ enum Direction {
   }
 
   /** Whether the policy isolates its pods in this direction. Without {@code policyTypes}, the API's default applies. */
-  boolean isMeant(NetworkPolicy policy) {
+  boolean isIsolatedBy(NetworkPolicy policy) {
     var types = policy.spec().policyTypes();
     return types.isEmpty()
         ? this == INGRESS || policy.spec().hasEgress()

@@ -34,9 +34,9 @@ import java.util.stream.Stream;
  */
 public final class NetworkPolicies implements AutoCloseable {
   /** The time between full rewrites, because loading another firewall may have damaged the rules. */
-  private static final Duration HEALING = Duration.ofSeconds(30);
+  private static final Duration RESYNC_PERIOD = Duration.ofSeconds(30);
   /** Refused policies are retried every five minutes, because finding them again is costly. */
-  private static final int HEALINGS_PER_RETRY = 10;
+  private static final int RESYNCS_PER_RETRY = 10;
 
   /** This file is missing if the kernel was started without IPv6. */
   private static final Path IPV6 = Path.of("/proc/net/if_inet6");
@@ -63,7 +63,7 @@ public final class NetworkPolicies implements AutoCloseable {
     this.tables = new Tables(settings.tools());
     this.refused = new RefusedPolicies(reporter);
     this.policies = TypedInformer.start(client, NetworkPolicy.TYPE, Selection.ALL, random);
-    this.rounds = new RuleSync("network policies", new Writing(), HEALING, clock, reporter);
+    this.rounds = new RuleSync("network policies", new Writing(), RESYNC_PERIOD, clock, reporter);
   }
 
   /**
@@ -77,16 +77,16 @@ public final class NetworkPolicies implements AutoCloseable {
     var started = new NetworkPolicies(settings, client, nodes, clock, random, reporter);
     started.policies.listen((before, after) -> {
       if (!before.map(NetworkPolicy::spec).equals(after.map(NetworkPolicy::spec))) {
-        started.rounds.news();
+        started.rounds.requestSync();
       }
     });
     nodes.listen((before, after) -> {
       if (!before.map(ProtectedNode::of).equals(after.map(ProtectedNode::of))
           || !before.map(ClusterNetwork::of).equals(after.map(ClusterNetwork::of))) {
-        started.rounds.news();
+        started.rounds.requestSync();
       }
     });
-    started.rounds.news();
+    started.rounds.requestSync();
     started.rounds.begin(CompletableFuture.allOf(started.policies.synced(), nodes.synced()));
     return started;
   }
@@ -97,7 +97,7 @@ public final class NetworkPolicies implements AutoCloseable {
   }
 
   private final class Writing implements RuleSync.Work {
-    private int healings;
+    private int resyncs;
 
     @Override
     public void apply() throws ToolFailure, InterruptedException {
@@ -106,7 +106,7 @@ public final class NetworkPolicies implements AutoCloseable {
       if (protectedNode.isEmpty()) {
         return;
       }
-      var podsByNamespace = all.isEmpty() ? PodsByNamespace.NOBODY : known().podsByNamespace();
+      var podsByNamespace = all.isEmpty() ? PodsByNamespace.EMPTY : known().podsByNamespace();
       Function<List<NetworkPolicy>, List<RuleSet>> rules = some -> Stream.of(Family.values())
           .filter(family -> family == Family.IPV4 || Files.exists(IPV6))
           .map(family -> PolicyRules.of(some, podsByNamespace, protectedNode.get(), family)).toList();
@@ -123,7 +123,7 @@ public final class NetworkPolicies implements AutoCloseable {
 
     @Override
     public void rewrite() throws ToolFailure, InterruptedException {
-      if (++healings % HEALINGS_PER_RETRY == 0 && refused.retry()) {
+      if (++resyncs % RESYNCS_PER_RETRY == 0 && refused.retry()) {
         apply();
       }
       if (!enforced().isEmpty()) {
@@ -158,7 +158,7 @@ public final class NetworkPolicies implements AutoCloseable {
 
   private PolicyPods known() throws InterruptedException {
     if (pods.get().isEmpty()) {
-      pods.set(Optional.of(PolicyPods.start(client, random, rounds::news)));
+      pods.set(Optional.of(PolicyPods.start(client, random, rounds::requestSync)));
     }
     var book = pods.get().get();
     try {

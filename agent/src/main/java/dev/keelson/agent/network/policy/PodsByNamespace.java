@@ -14,9 +14,9 @@ import java.util.stream.Stream;
 /** An immutable snapshot of all pods that policies can select, by namespace. */
 final class PodsByNamespace {
   private static final Comparator<PolicyPod> YOUNGEST_FIRST =
-      Comparator.comparing(PolicyPod::born).reversed().thenComparing(PolicyPod::key);
+      Comparator.comparing(PolicyPod::created).reversed().thenComparing(PolicyPod::key);
 
-  static final PodsByNamespace NOBODY = new PodsByNamespace(Map.of(), List.of());
+  static final PodsByNamespace EMPTY = new PodsByNamespace(Map.of(), List.of());
 
   private final Map<String, Map<String, String>> namespaces;
   private final Map<String, List<PolicyPod>> members;

@@ -16,9 +16,9 @@ import java.util.Optional;
 /**
  * The fields of a pod that network policies need.
  *
- * @param born the creation timestamp; if two pods have the same address, it belongs to the newer one
+ * @param created the creation timestamp; if two pods have the same address, it belongs to the newer one
  */
-record PolicyPod(ObjectKey key, String born, String node, Map<String, String> labels, List<String> addresses,
+record PolicyPod(ObjectKey key, String created, String node, Map<String, String> labels, List<String> addresses,
     List<Port> ports) {
   /** A port that has a name. */
   record Port(String name, String protocol, int number) {}

@@ -19,27 +19,27 @@ final class PolicyPods implements AutoCloseable {
   private final TypedInformer<Namespace> namespaces;
   private final Map<ObjectKey, PolicyPod> members = new ConcurrentHashMap<>();
   private final Map<String, Map<String, String>> labels = new ConcurrentHashMap<>();
-  private final Runnable news;
+  private final Runnable onChange;
 
-  private PolicyPods(ApiClient client, RandomGenerator random, Runnable news) {
-    this.news = news;
+  private PolicyPods(ApiClient client, RandomGenerator random, Runnable onChange) {
+    this.onChange = onChange;
     pods = TypedInformer.start(client, Pod.TYPE, Selection.ALL, random, PodNetworking::retainIn);
     namespaces = TypedInformer.start(client, Namespace.TYPE, Selection.ALL, random);
   }
 
-  /** @param news runs after each change that may affect policies */
-  static PolicyPods start(ApiClient client, RandomGenerator random, Runnable news) {
-    var book = new PolicyPods(client, random, news);
-    book.pods.listen((before, after) -> book.note(ObjectKey.of(after.or(() -> before).orElseThrow()), after));
+  /** @param onChange runs after each change that may affect policies */
+  static PolicyPods start(ApiClient client, RandomGenerator random, Runnable onChange) {
+    var book = new PolicyPods(client, random, onChange);
+    book.pods.listen((before, after) -> book.podChanged(ObjectKey.of(after.or(() -> before).orElseThrow()), after));
     book.namespaces.listen((before, after) -> book.name(after.or(() -> before).orElseThrow().name(), after));
     return book;
   }
 
-  private void note(ObjectKey key, Optional<Pod> pod) {
+  private void podChanged(ObjectKey key, Optional<Pod> pod) {
     var now = pod.flatMap(PolicyPod::of);
     var before = Optional.ofNullable(now.isPresent() ? members.put(key, now.get()) : members.remove(key));
     if (!before.equals(now)) {
-      news.run();
+      onChange.run();
     }
   }
 
@@ -47,7 +47,7 @@ final class PolicyPods implements AutoCloseable {
     var now = object.map(each -> each.metadata().labels());
     var before = Optional.ofNullable(now.isPresent() ? labels.put(namespace, now.get()) : labels.remove(namespace));
     if (!before.equals(now)) {
-      news.run();
+      onChange.run();
     }
   }
 

@@ -65,7 +65,7 @@ final class PolicyRules {
     protectedNode.exclusiveNetworks(draft.family(), here).forEach(network -> rules.add(side + network + " drop"));
     // Drop the addresses by which pods on one bridge reach each other and that no policy can name.
     if (here.stream().anyMatch(member -> isIsolated(direction, member))) {
-      direction.nameless(draft.family()).forEach(network -> rules.add(side + network + " drop"));
+      direction.unlistedAddresses(draft.family()).forEach(network -> rules.add(side + network + " drop"));
     }
     // A packet that one direction's base chain accepts still passes through the other's.
     draft.baseChain(direction.word(), "filter hook forward priority 0", rules);
@@ -73,7 +73,7 @@ final class PolicyRules {
 
   private void find(Direction direction, List<NetworkPolicy> policies) {
     var found = new HashMap<ObjectKey, List<NetworkPolicy>>();
-    policies.stream().filter(direction::isMeant).forEach(policy -> podsByNamespace.selected(policy)
+    policies.stream().filter(direction::isIsolatedBy).forEach(policy -> podsByNamespace.selected(policy)
         .forEach(member -> found.computeIfAbsent(member.key(), _ -> new ArrayList<>()).add(policy)));
     isolating.put(direction, found);
   }

@@ -64,7 +64,7 @@ final class RefusedPolicies {
       spec.editPodSelector(); // selects all pods
     }
     spec.setPolicyTypes(
-        Stream.of(Direction.values()).filter(direction -> direction.isMeant(policy)).map(Direction::type).toList());
+        Stream.of(Direction.values()).filter(each -> each.isIsolatedBy(policy)).map(Direction::type).toList());
     return closed;
   }
 

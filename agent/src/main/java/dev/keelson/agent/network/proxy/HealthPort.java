@@ -28,7 +28,7 @@ public final class HealthPort implements AutoCloseable {
   /** Health checks are small and quick; requests beyond these limits are dropped. */
   private static final int HEAD_CHARACTERS_MAX = 8_192;
 
-  private static final Duration PATIENCE = Duration.ofSeconds(5);
+  private static final Duration TIMEOUT = Duration.ofSeconds(5);
   private static final int CLIENTS_MAX = 100;
 
   /** The delay between attempts to bind a port that is in use. */
@@ -84,7 +84,7 @@ public final class HealthPort implements AutoCloseable {
     if (!closed) {
       var opened = new ServerSocket(address.getPort(), 0, address.getAddress());
       connections = Optional.of(opened);
-      new Acceptor(opened, CLIENTS_MAX, Acceptor.within(PATIENCE, this::serve))
+      new Acceptor(opened, CLIENTS_MAX, Acceptor.within(TIMEOUT, this::serve))
           .start("health port");
     }
   }

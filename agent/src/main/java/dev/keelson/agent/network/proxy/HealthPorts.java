@@ -19,7 +19,7 @@ public final class HealthPorts implements AutoCloseable {
   private final ServiceBook services;
   private final BooleanSupplier healthy;
   private final Map<ObjectKey, HealthPort> open = new HashMap<>();
-  private Runnable silence = () -> { };
+  private Runnable unsubscribe = () -> { };
 
   private HealthPorts(String node, ServiceBook services, BooleanSupplier healthy) {
     this.node = node;
@@ -34,7 +34,7 @@ public final class HealthPorts implements AutoCloseable {
    */
   public static HealthPorts start(String node, ServiceBook services, BooleanSupplier healthy) {
     var ports = new HealthPorts(node, services, healthy);
-    ports.silence = services.listen(ports::renew);
+    ports.unsubscribe = services.listen(ports::renew);
     return ports;
   }
 
@@ -76,7 +76,7 @@ public final class HealthPorts implements AutoCloseable {
 
   @Override
   public synchronized void close() {
-    silence.run();
+    unsubscribe.run();
     open.values().forEach(HealthPort::close);
     open.clear();
   }

@@ -63,12 +63,12 @@ final class LeftFlows {
 
   private boolean isStale(TrackedConnection flow) {
     var asked = flow.service();
-    boolean led = !asked.equals(flow.endpoint());
+    boolean translated = !asked.equals(flow.endpoint());
     var answering = portsByAddress.get(asked);
-    if (answering == null && (led || own.contains(asked.getAddress()))) {
+    if (answering == null && (translated || own.contains(asked.getAddress()))) {
       answering = nodePorts.get(asked.getPort());
     }
     // A flow that was not translated stays so while the service has no endpoint.
-    return answering != null && !answering.contains(flow.endpoint()) && (led || !answering.isEmpty());
+    return answering != null && !answering.contains(flow.endpoint()) && (translated || !answering.isEmpty());
   }
 }

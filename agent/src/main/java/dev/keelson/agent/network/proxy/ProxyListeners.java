@@ -14,7 +14,7 @@ import java.util.function.Supplier;
 /** Keeps the proxy's ports open while the cluster uses it; otherwise another proxy needs them. Thread-safe. */
 public final class ProxyListeners implements AutoCloseable {
   private final Supplier<Ports> opener;
-  private Runnable silence = () -> { };
+  private Runnable unsubscribe = () -> { };
   private Optional<Ports> open = Optional.empty();
   private boolean closed;
 
@@ -30,7 +30,7 @@ public final class ProxyListeners implements AutoCloseable {
     var key = ObjectKey.of(nodeName);
     var listeners = new ProxyListeners(() -> new Ports(HealthPorts.start(nodeName, services, proxy::isHealthy),
         ProxyPorts.open(mode, proxy::isHealthy, () -> nodes.lister().get(key), clock, metrics)));
-    listeners.silence = nodes.listen((_, after) -> after.filter(node -> ObjectKey.of(node).equals(key))
+    listeners.unsubscribe = nodes.listen((_, after) -> after.filter(node -> ObjectKey.of(node).equals(key))
         .ifPresent(node -> listeners.set(ClusterNetwork.of(node).serviceProxy())));
     return listeners;
   }
@@ -49,7 +49,7 @@ public final class ProxyListeners implements AutoCloseable {
 
   @Override
   public void close() {
-    silence.run();
+    unsubscribe.run();
     synchronized (this) {
       closed = true;
       set(false);

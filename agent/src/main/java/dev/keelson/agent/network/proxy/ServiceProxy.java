@@ -50,7 +50,7 @@ public final class ServiceProxy implements AutoCloseable {
   private static final ObjectMapper JSON = new ObjectMapper();
 
   /** The time between full rewrites. Writing ten thousand services takes half a second. */
-  private static final Duration HEALING = Duration.ofMinutes(5);
+  private static final Duration RESYNC_PERIOD = Duration.ofMinutes(5);
 
   private final ProxySettings settings;
   private Backend backend;
@@ -70,7 +70,7 @@ public final class ServiceProxy implements AutoCloseable {
   private final AtomicReference<Optional<NodeLocation>> place = new AtomicReference<>(Optional.empty());
   private final CompletableFuture<Void> ready = new CompletableFuture<>();
   private final Tools tools;
-  private final List<Runnable> silences = new ArrayList<>();
+  private final List<Runnable> subscriptions = new ArrayList<>();
   private final Conntrack conntrack;
   private final DepartedServers departed;
   private final UnreachablePods unreachablePods;
@@ -92,7 +92,7 @@ public final class ServiceProxy implements AutoCloseable {
     departed = new DepartedServers(DepartedServers.GRACE, conntrack::forget);
     unreachablePods = new UnreachablePods(conntrack, clock);
     metrics = new ProxyMetrics(clock);
-    rounds = new RuleSync("services", new Writing(), HEALING, clock, reporter);
+    rounds = new RuleSync("services", new Writing(), RESYNC_PERIOD, clock, reporter);
   }
 
   private Backend backend(boolean iptables) {
@@ -107,14 +107,14 @@ public final class ServiceProxy implements AutoCloseable {
   public static ServiceProxy start(ProxySettings settings, ServiceBook services, TypedInformer<Node> nodes,
       InstantSource clock, RuleReporter reporter) {
     var proxy = new ServiceProxy(settings, services, nodes, clock, reporter);
-    proxy.silences.add(services.listenToSlices(proxy.metrics::sliceChanged));
-    proxy.silences.add(services.listen(proxy::note));
-    proxy.silences.add(nodes.listen((_, after) -> after
+    proxy.subscriptions.add(services.listenToSlices(proxy.metrics::sliceChanged));
+    proxy.subscriptions.add(services.listen(proxy::note));
+    proxy.subscriptions.add(nodes.listen((_, after) -> after
         .filter(node -> node.name().equals(settings.nodeName())).ifPresent(proxy::follow)));
-    proxy.silences.add(nodes.listen((before, after) -> {
+    proxy.subscriptions.add(nodes.listen((before, after) -> {
       if (!before.map(NodeAddresses::inputs).equals(after.map(NodeAddresses::inputs))) {
         proxy.nodesChanged.set(true);
-        proxy.rounds.news();
+        proxy.rounds.requestSync();
       }
     }));
     proxy.rounds.begin(CompletableFuture.allOf(services.synced(), nodes.synced()));
@@ -123,14 +123,14 @@ public final class ServiceProxy implements AutoCloseable {
 
   private void note(ObjectKey service) {
     plans.note(service);
-    rounds.news();
+    rounds.requestSync();
   }
 
   /** Sets the pod networks that this node cannot reach. */
   public void avoid(Set<Network> podNetworks) {
     if (!podNetworks.equals(unreachable)) {
       unreachable = Set.copyOf(podNetworks);
-      rounds.news();
+      rounds.requestSync();
     }
   }
 
@@ -141,7 +141,7 @@ public final class ServiceProxy implements AutoCloseable {
     boolean dnsSwitched = servesDns.getAndSet(cluster.dns()) != cluster.dns();
     var now = Optional.of(NodeLocation.of(node));
     if (!place.getAndSet(now).equals(now) || proxySwitched || dnsSwitched) {
-      rounds.news();
+      rounds.requestSync();
     }
   }
 
@@ -315,7 +315,7 @@ public final class ServiceProxy implements AutoCloseable {
 
   @Override
   public void close() {
-    silences.forEach(Runnable::run);
+    subscriptions.forEach(Runnable::run);
     rounds.close();
     departed.close();
   }

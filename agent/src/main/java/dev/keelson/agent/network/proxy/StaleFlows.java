@@ -42,15 +42,15 @@ final class StaleFlows {
     // A flow that started before its port existed or had an endpoint is not translated, and would stay so.
     now.forEach((key, plan) -> {
       if (!Objects.equals(plan, then.get(key))) {
-        var known = then.containsKey(key) ? led(then.get(key)) : Set.<List<String>>of();
-        led(plan).stream().filter(flow -> !known.contains(flow)).forEach(stale::add);
+        var known = then.containsKey(key) ? flowsToEndpoints(then.get(key)) : Set.<List<String>>of();
+        flowsToEndpoints(plan).stream().filter(flow -> !known.contains(flow)).forEach(stale::add);
       }
     });
     return stale;
   }
 
   /** Selects all flows of a port; none if the port has no endpoints. */
-  private static Set<List<String>> led(PortPlan plan) {
+  private static Set<List<String>> flowsToEndpoints(PortPlan plan) {
     return endpoints(plan).isEmpty() ? Set.of() : new LinkedHashSet<>(flows(plan, List.of()));
   }
 

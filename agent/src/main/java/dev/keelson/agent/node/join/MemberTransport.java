@@ -32,7 +32,7 @@ public final class MemberTransport implements Transport, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(MemberTransport.class);
 
   /** The worker reads the clock this often, because the clock may be changed or the machine suspended. */
-  private static final Duration LOOK_PERIOD = Duration.ofMinutes(1);
+  private static final Duration CHECK_PERIOD = Duration.ofMinutes(1);
   /** How often the files are read, and a refused renewal is tried again. */
   private static final Duration RETRY_PERIOD = Duration.ofHours(1);
 
@@ -85,7 +85,7 @@ public final class MemberTransport implements Transport, AutoCloseable {
       pauseStart = clock.instant();
       pauseEnd = pauseStart.plus(pauseLeft);
     }
-    var step = Collections.min(List.of(pauseLeft, LOOK_PERIOD));
+    var step = Collections.min(List.of(pauseLeft, CHECK_PERIOD));
     pauseLeft = pauseLeft.minus(step);
     return Next.after(step);
   }
@@ -114,7 +114,7 @@ public final class MemberTransport implements Transport, AutoCloseable {
     try {
       var due = membership.renewalDue();
       if (clock.instant().isBefore(due)) {
-        return membership.isEarly() ? LOOK_PERIOD : until(due);
+        return membership.isEarly() ? CHECK_PERIOD : until(due);
       }
       membership.renew(new RestClient(this));
       reconnect();

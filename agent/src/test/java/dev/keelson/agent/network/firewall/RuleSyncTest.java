@@ -34,7 +34,7 @@ class RuleSyncTest {
     };
     try (var rounds = new RuleSync("tests", work, Duration.ofHours(1), Duration.ofMillis(10), () -> Instant.EPOCH,
         reports.reporter(), Workers.SYSTEM)) {
-      rounds.news();
+      rounds.requestSync();
       rounds.begin(CompletableFuture.completedFuture(null));
       assertTrue(reports.nextHealth().startsWith("failing: its rules were not written within"));
       assertFalse(rounds.isWorking());
@@ -65,9 +65,9 @@ class RuleSyncTest {
     try (var rounds = new RuleSync("tests", work, Duration.ofHours(1), () -> Instant.EPOCH,
         new SampleReporter().reporter())) {
       rounds.begin(CompletableFuture.completedFuture(null));
-      rounds.news();
+      rounds.requestSync();
       long first = began.take();
-      rounds.news();
+      rounds.requestSync();
       assertTrue(began.take() - first >= pause.toNanos());
     }
   }
@@ -102,9 +102,9 @@ class RuleSyncTest {
       workers.advance(Duration.ofSeconds(2));
       assertEquals(List.of("check"), calls);
       calls.clear();
-      rounds.news();
+      rounds.requestSync();
       workers.runDue();
-      rounds.news();
+      rounds.requestSync();
       workers.advance(Duration.ofMillis(1_999));
       assertEquals(List.of("apply"), calls);
       workers.advance(Duration.ofMillis(1));
@@ -131,7 +131,7 @@ class RuleSyncTest {
       }
     };
     try (var rounds = new RuleSync("tests", work, Duration.ofHours(1), () -> Instant.EPOCH, reports.reporter())) {
-      rounds.news();
+      rounds.requestSync();
       rounds.begin(CompletableFuture.completedFuture(null));
       assertEquals("failing: java.lang.IllegalStateException: a bug", reports.nextHealth());
       assertEquals("working", reports.nextHealth());

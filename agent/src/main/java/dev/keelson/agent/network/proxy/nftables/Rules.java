@@ -78,7 +78,7 @@ public final class Rules {
     if (endpoints.isEmpty()) {
       ruleSetBuilder.put("services", destination, "drop");
     } else if (wantsEqualShares(plan, endpoints)) {
-      addresses.give(destination, endpoints);
+      addresses.distribute(destination, endpoints);
     } else {
       ruleSetBuilder.put("services", destination, local ? chains(plan).here() : chains(plan).everywhere());
     }
@@ -91,7 +91,7 @@ public final class Rules {
     } else if (plan.addresses().balancer().contains(address) && plan.policy().sourceRanges().isPresent()) {
       ruleSetBuilder.put("services", destination, chains(plan).guarded(plan.policy().sourceRanges().get()));
     } else if (!plan.policy().outerLocal() && wantsEqualShares(plan, plan.everywhere())) {
-      addresses.give(destination, plan.everywhere());
+      addresses.distribute(destination, plan.everywhere());
     } else {
       ruleSetBuilder.put("services", destination, chains(plan).outer());
     }
@@ -99,7 +99,7 @@ public final class Rules {
 
   private void nodePort(PortPlan plan, String destination) {
     if (!plan.policy().outerLocal() && wantsEqualShares(plan, plan.everywhere())) {
-      nodePorts.give(destination, plan.everywhere());
+      nodePorts.distribute(destination, plan.everywhere());
     } else {
       ruleSetBuilder.put("node-ports", destination, chains(plan).outer());
     }

@@ -41,11 +41,12 @@ final class Shares {
   }
 
   /** Distributes the packets for {@code destination} over one or more endpoints. Repeated calls have no effect. */
-  void give(String destination, List<ProxyEndpoint> endpoints) {
+  void distribute(String destination, List<ProxyEndpoint> endpoints) {
     if (!ruleSetBuilder.put(map, destination, "goto " + prefix + "share-" + endpoints.size())) {
       return;
     }
-    ruleSetBuilder.chain(prefix + "share-" + endpoints.size(), () -> List.of("jump strangers", dice(endpoints.size())));
+    ruleSetBuilder.chain(prefix + "share-" + endpoints.size(),
+        () -> List.of("jump strangers", randomJump(endpoints.size())));
     for (int i = 0; i < endpoints.size(); i++) {
       var map = prefix + "endpoints-" + i;
       ruleSetBuilder.container(map, container);
@@ -55,7 +56,7 @@ final class Shares {
     }
   }
 
-  private String dice(int count) {
+  private String randomJump(int count) {
     return count == 1 ? "goto " + prefix + "endpoint-0" : "numgen random mod " + count + " vmap { "
         + IntStream.range(0, count).mapToObj(i -> i + " : goto " + prefix + "endpoint-" + i)
             .collect(Collectors.joining(", ")) + " }";
