@@ -11,7 +11,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Manages the network device that holds the load balancer IPs which this node announces. Linux answers ARP for them on
@@ -41,16 +40,12 @@ final class Device {
 
   /** Returns the device's addresses, in the form of {@link IpSyntax#text}. */
   Set<String> present() throws IOException, InterruptedException {
-    return stream(JSON.readTree(tools.run("ip", "-j", "addr", "show")))
+    return JSON.readTree(tools.run("ip", "-j", "addr", "show")).valueStream()
         .filter(link -> link.path("ifname").asText().equals(NAME))
         .flatMap(link -> link.path("addr_info").valueStream())
         .filter(each -> !each.path("scope").asText().equals("link")) // each device has an IPv6 link-local one
         .flatMap(each -> IpSyntax.parse(each.path("local").asText()).stream()).map(IpSyntax::text)
         .collect(Collectors.toCollection(TreeSet::new));
-  }
-
-  private static Stream<JsonNode> stream(JsonNode links) {
-    return links.valueStream();
   }
 
   void add(String address) throws ToolFailure, InterruptedException {
@@ -98,7 +93,7 @@ final class Device {
 
   /** Returns the Ethernet interface that has the node's address. */
   Optional<Card> card(String nodeAddress) throws IOException, InterruptedException {
-    return stream(JSON.readTree(tools.run("ip", "-j", "addr", "show")))
+    return JSON.readTree(tools.run("ip", "-j", "addr", "show")).valueStream()
         .filter(link -> link.path("addr_info").valueStream()
             .anyMatch(each -> each.path("local").asText().equals(nodeAddress)))
         .filter(link -> link.path("link_type").asText().equals("ether"))

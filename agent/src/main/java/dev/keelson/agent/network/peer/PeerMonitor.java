@@ -111,12 +111,7 @@ public final class PeerMonitor implements AutoCloseable {
 
   private Next run() {
     if (nodesChanged.getAndSet(false)) {
-      try {
-        self().ifPresent(this::choosePeers);
-      } catch (RuntimeException failed) {
-        nodesChanged.set(true); // The retry must choose again.
-        throw failed;
-      }
+      self().ifPresent(this::choosePeers);
     }
     return self().map(this::report).orElse(true) ? Next.idle() : Next.retry();
   }
