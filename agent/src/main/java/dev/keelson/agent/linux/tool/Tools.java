@@ -64,7 +64,7 @@ public final class Tools {
 
   /** Returns a copy with another time limit for each program. */
   public Tools withTimeout(Duration limit) {
-    return new Tools(prefix, limit);
+    return new Tools(prefix, limit, namespace);
   }
 
   /** Runs a program and returns its output. A program that does not finish in time is killed, and counts as failed. */
