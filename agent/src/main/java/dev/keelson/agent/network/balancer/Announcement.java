@@ -5,9 +5,9 @@ import java.net.InetAddress;
 import java.nio.ByteBuffer;
 import java.util.HexFormat;
 
-/** Tells who knows an address by the card of another node where it is now. */
+/** Builds the gratuitous ARP or IPv6 neighbour advertisement that updates neighbours' caches after an IP moves. */
 final class Announcement {
-  private static final byte[] EVERYBODY = HexFormat.of().parseHex("ffffffffffff");
+  private static final byte[] BROADCAST = HexFormat.of().parseHex("ffffffffffff");
   private static final int BYTES = 42;
   private static final short ARP = 0x0806;
   private static final short ETHERNET = 1;
@@ -16,15 +16,15 @@ final class Announcement {
 
   private Announcement() {}
 
-  /** Puts frames on a wire. */
+  /** Sends Ethernet frames. */
   interface Wire {
     void send(int device, byte[] frame) throws IOException;
   }
 
   /**
-   * The frame.
+   * Builds the frame that announces an IP address.
    *
-   * @param card the sender's, such as {@code 02:42:ac:11:00:02}
+   * @param card the sender's MAC address, such as {@code 02:42:ac:11:00:02}
    */
   static byte[] of(String card, String address) {
     var sender = HexFormat.ofDelimiter(":").parseHex(card);
@@ -32,15 +32,15 @@ final class Announcement {
     return ip.length == Integer.BYTES ? request(sender, ip) : NeighbourDiscovery.advertisement(sender, ip);
   }
 
-  /** The same on behalf of another card. The frame's source is the sender's, or switches would learn a wrong port. */
+  /** Announces another machine's MAC address. The frame's source stays the sender, or switches learn a wrong port. */
   static byte[] onBehalf(String card, String address, String sender) {
-    return ByteBuffer.wrap(of(card, address)).put(EVERYBODY.length, HexFormat.ofDelimiter(":").parseHex(sender))
+    return ByteBuffer.wrap(of(card, address)).put(BROADCAST.length, HexFormat.ofDelimiter(":").parseHex(sender))
         .array();
   }
 
   /** Gratuitous ARP (RFC 5227 §3). */
   private static byte[] request(byte[] sender, byte[] ip) {
-    return ByteBuffer.allocate(BYTES).put(EVERYBODY).put(sender).putShort(ARP)
+    return ByteBuffer.allocate(BYTES).put(BROADCAST).put(sender).putShort(ARP)
         .putShort(ETHERNET).putShort(IPV4).put((byte) sender.length).put((byte) ip.length).putShort(REQUEST)
         .put(sender).put(ip).put(new byte[sender.length]).put(ip).array();
   }

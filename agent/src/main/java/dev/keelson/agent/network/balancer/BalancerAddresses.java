@@ -44,8 +44,8 @@ import org.slf4j.LoggerFactory;
 public final class BalancerAddresses implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(BalancerAddresses.class);
 
-  /** Also announces the addresses again, for machines that missed it. */
-  private static final Duration HEALING = Duration.ofSeconds(30);
+  /** The period of the full resync, which also repeats the announcements for machines that missed them. */
+  private static final Duration RESYNC_PERIOD = Duration.ofSeconds(30);
   /** A new address is announced again after these times: its former node may still have answered for it at first. */
   private static final List<Duration> REPEATS = List.of(Duration.ofSeconds(2), Duration.ofSeconds(8));
 
@@ -62,7 +62,7 @@ public final class BalancerAddresses implements AutoCloseable {
   private final Set<String> refused = new HashSet<>();
   private final Set<ObjectKey> balanced = ConcurrentHashMap.newKeySet();
   private final AtomicBoolean repeatIsDue = new AtomicBoolean();
-  private final List<Runnable> silences = new ArrayList<>();
+  private final List<Runnable> subscriptions = new ArrayList<>();
   private volatile Peers peers = new Peers(Set.of(), Set.of());
 
   /** The addresses that the device had last; empty if they are unknown, or after a failure. */
@@ -80,14 +80,14 @@ public final class BalancerAddresses implements AutoCloseable {
     this.reporter = reporter;
     this.device = new Device(settings.tools());
     this.tables = new Tables(settings.tools());
-    this.rounds = new RuleSync("load balancers", new Writing(), HEALING, clock, reporter);
-    this.probe = new AddressProbe(settings.tools(), rounds::news);
+    this.rounds = new RuleSync("load balancers", new Writing(), RESYNC_PERIOD, clock, reporter);
+    this.probe = new AddressProbe(settings.tools(), rounds::requestSync);
   }
 
   /**
-   * Starts.
+   * Starts announcing.
    *
-   * @param services closed by the caller, as are the nodes
+   * @param services the services; the caller closes them and {@code nodes}
    * @param current nothing is announced before it completes
    */
   public static BalancerAddresses start(BalancerSettings settings, ServiceBook services, TypedInformer<Node> nodes,
@@ -95,24 +95,24 @@ public final class BalancerAddresses implements AutoCloseable {
     return start(settings, services, nodes, current, EtherSocket::send, clock, reporter);
   }
 
-  /** The same, with another sender of Ethernet frames. */
+  /** Starts with another sender of Ethernet frames. */
   public static BalancerAddresses start(BalancerSettings settings, ServiceBook services, TypedInformer<Node> nodes,
       CompletableFuture<Void> current, Announcement.Wire wire, InstantSource clock, RuleReporter reporter) {
     var started = new BalancerAddresses(settings, services, nodes, wire, clock, reporter);
-    started.silences.add(services.listen(started::note));
-    started.silences.add(nodes.listen((before, after) -> {
+    started.subscriptions.add(services.listen(started::note));
+    started.subscriptions.add(nodes.listen((before, after) -> {
       if (!before.map(Shares::inputs).equals(after.map(Shares::inputs))) {
-        started.rounds.news();
+        started.rounds.requestSync();
       }
     }));
-    started.rounds.news();
+    started.rounds.requestSync();
     started.rounds.begin(CompletableFuture.allOf(current, services.synced(), nodes.synced()));
     return started;
   }
 
   /**
-   * Sets the nodes whose pods this node cannot reach and can reach, which it knows even without the API. It also
-   * repeats its announcements, because a silent node may have taken this one for dead. One thread at a time.
+   * Sets the nodes whose pods this node cannot and can reach, which it knows even without the API. Repeats the
+   * announcements when the silent nodes change, because they may have taken over addresses. Calls must not overlap.
    */
   public void follow(Set<String> silent, Set<String> responding) {
     var before = peers;
@@ -121,7 +121,7 @@ public final class BalancerAddresses implements AutoCloseable {
       repeat();
       repeatLater();
     } else if (!responding.equals(before.responding)) {
-      rounds.news();
+      rounds.requestSync();
     }
   }
 
@@ -130,11 +130,11 @@ public final class BalancerAddresses implements AutoCloseable {
     boolean has = services.service(key).filter(service -> !Shares.addresses(service).isEmpty()).isPresent();
     boolean had = has ? !balanced.add(key) : balanced.remove(key);
     if (has || had) {
-      rounds.news();
+      rounds.requestSync();
     }
   }
 
-  /** The addresses that this node announces, each with its service. Also sets those that it probes. */
+  /** Returns the addresses to announce, each with its service. Also sets the addresses to probe. */
   private Map<String, Service> wanted() {
     var all = nodes.lister().all();
     var wanted = new TreeMap<String, Service>();
@@ -228,7 +228,7 @@ public final class BalancerAddresses implements AutoCloseable {
     }
   }
 
-  /** For tests: the card that has answered this node's last probe. */
+  /** Returns the MAC address that answered this node's last probe. Only tests use it. */
   Optional<String> probedHolder(String address) {
     return probe.holder(address);
   }
@@ -250,7 +250,7 @@ public final class BalancerAddresses implements AutoCloseable {
     return neighbours;
   }
 
-  /** Returns whether the kernel took the address. */
+  /** Returns whether the kernel accepted the address. */
   private boolean add(String address, Service service) throws InterruptedException {
     try {
       device.add(address);
@@ -277,7 +277,7 @@ public final class BalancerAddresses implements AutoCloseable {
 
   private void repeat() {
     repeatIsDue.set(true);
-    rounds.news();
+    rounds.requestSync();
   }
 
   private void announce(Map<String, Service> addresses, Optional<Neighbours> found)
@@ -294,7 +294,7 @@ public final class BalancerAddresses implements AutoCloseable {
           wire.send(neighbours.card().device(), Announcement.of(neighbours.card().address(), address));
         }
         refused.remove(address);
-      } catch (ToolFailure failed) { // as with an IPv6 address on a card without IPv6; the node stays Ready
+      } catch (ToolFailure failed) { // as with an IPv6 address on an interface without IPv6; the node stays Ready
         report(address, each.getValue(), failed);
       }
     }
@@ -321,13 +321,13 @@ public final class BalancerAddresses implements AutoCloseable {
 
   @Override
   public void close() {
-    silences.forEach(Runnable::run);
+    subscriptions.forEach(Runnable::run);
     rounds.close();
     probe.close();
     probe.standIns().forEach(this::giveUp);
   }
 
-  /** Without its probes, this node would keep the address of an owner that comes back. */
+  /** Drops an address that this node stands in for: without probes, it would not notice that the owner is back. */
   private void giveUp(String address) {
     try {
       device.remove(address);

@@ -9,15 +9,16 @@ import java.util.HexFormat;
 import java.util.Optional;
 
 /**
- * A frame between the successors of an address. One that gets no reply for it asks all machines, and another that does
- * get replies names the holder. So a partition between two nodes does not give the address a second holder.
+ * An Ethernet frame between the standby nodes of an address. A standby whose probe gets no reply broadcasts a request,
+ * and a standby that does get replies responds with the holder. So a partition between two nodes does not give the
+ * address a second holder.
  *
- * @param sender the card that sends the frame
- * @param holder empty in a request
+ * @param sender the sender's MAC address
+ * @param holder the holder's MAC address; empty in a request
  */
 record SecondOpinion(String sender, InetAddress address, Optional<String> holder) {
   private static final HexFormat CARD = HexFormat.ofDelimiter(":");
-  private static final String EVERYBODY = "ff:ff:ff:ff:ff:ff";
+  private static final String BROADCAST = "ff:ff:ff:ff:ff:ff";
   /** Other programs may use the same EtherType. */
   private static final int MAGIC = 0x4b4c_4231;
   private static final int CARD_BYTES = 6;
@@ -27,10 +28,10 @@ record SecondOpinion(String sender, InetAddress address, Optional<String> holder
   private static final int FRAME_BYTES = 41;
 
   static byte[] request(String sender, InetAddress address) {
-    return frame(EVERYBODY, sender, address, EVERYBODY);
+    return frame(BROADCAST, sender, address, BROADCAST);
   }
 
-  /** The response to this request. */
+  /** Builds the response to this request. */
   byte[] response(String responder, String holdingCard) {
     return frame(sender, responder, address, holdingCard);
   }
@@ -49,7 +50,7 @@ record SecondOpinion(String sender, InetAddress address, Optional<String> holder
     try {
       return Optional.of(new SecondOpinion(CARD.formatHex(frame, CARD_BYTES, 2 * CARD_BYTES),
           InetAddress.getByAddress(Arrays.copyOfRange(frame, start, start + Byte.toUnsignedInt(frame[LENGTH_OFFSET]))),
-          Optional.of(CARD.formatHex(frame, HOLDER_OFFSET, LENGTH_OFFSET)).filter(card -> !card.equals(EVERYBODY))));
+          Optional.of(CARD.formatHex(frame, HOLDER_OFFSET, LENGTH_OFFSET)).filter(card -> !card.equals(BROADCAST))));
     } catch (UnknownHostException wrongLength) {
       return Optional.empty();
     }

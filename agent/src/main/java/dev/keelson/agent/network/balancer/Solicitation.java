@@ -9,10 +9,10 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.Optional;
 
-/** Frames that ask which card has an address, and their replies: ARP, and IPv6 neighbour discovery. */
+/** Builds ARP requests and IPv6 neighbour solicitations, and parses their replies. */
 final class Solicitation {
   private static final HexFormat CARD = HexFormat.ofDelimiter(":");
-  private static final String EVERYBODY = "ff:ff:ff:ff:ff:ff";
+  private static final String BROADCAST = "ff:ff:ff:ff:ff:ff";
   /** The EtherType, then: Ethernet, IPv4, their address lengths, request. */
   private static final byte[] ARP_REQUEST = HexFormat.of().parseHex("08060001080006040001");
   private static final int ARP_BYTES = 42;
@@ -24,13 +24,13 @@ final class Solicitation {
 
   private Solicitation() {}
 
-  /** A card's claim to an address. */
+  /** A reply: the IP address belongs to the MAC address {@code card}. */
   record Reply(InetAddress address, String card) {}
 
   /**
-   * Empty if the card has no IPv6 address to ask from.
+   * Builds a request; empty for an IPv6 target if the interface has no link-local address.
    *
-   * @param holder the card that has replied last, if any: other machines need not see the request then
+   * @param holder the MAC address that replied last, if any; an ARP request then goes only there
    */
   static Optional<byte[]> of(Device.Card from, InetAddress target, Optional<String> holder) {
     var address = target.getAddress();
@@ -40,7 +40,7 @@ final class Solicitation {
           .map(own -> NeighbourDiscovery.solicitation(card, InetAddress.ofLiteral(own).getAddress(), address));
     }
     // An ARP probe (RFC 5227 §2.1.1) has no sender address, so it changes nobody's cache.
-    return Optional.of(ByteBuffer.allocate(ARP_BYTES).put(CARD.parseHex(holder.orElse(EVERYBODY))).put(card)
+    return Optional.of(ByteBuffer.allocate(ARP_BYTES).put(CARD.parseHex(holder.orElse(BROADCAST))).put(card)
         .put(ARP_REQUEST).put(card).put(ARP_BYTES - Integer.BYTES, address).array());
   }
 

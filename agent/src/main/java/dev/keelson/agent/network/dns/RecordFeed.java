@@ -30,7 +30,7 @@ public final class RecordFeed {
   public static void write(ServiceBook services, OutputStream stream) {
     Set<ObjectKey> due = ConcurrentHashMap.newKeySet();
     var changed = new Semaphore(0);
-    var silence = services.listen(key -> {
+    var unsubscribe = services.listen(key -> {
       due.add(key);
       changed.release();
     });
@@ -47,9 +47,9 @@ public final class RecordFeed {
     } catch (InterruptedException ending) {
       Thread.currentThread().interrupt();
     } catch (IOException | ExecutionException gone) {
-      // The server has exited. Whoever started it reports that.
+      // The server has exited. DnsProcess reports that.
     } finally {
-      silence.run();
+      unsubscribe.run();
     }
   }
 
@@ -98,7 +98,7 @@ public final class RecordFeed {
   }
 
   /**
-   * Applies the next change to the records. Returns false at the mark that ends the first services.
+   * Applies the next change to the records. Returns false at the mark that follows the initial services.
    *
    * @throws EOFException if the agent has exited; a change that it wrote in part is not applied
    */

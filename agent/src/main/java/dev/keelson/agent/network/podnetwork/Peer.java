@@ -8,9 +8,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Another node, with its address and its pod networks.
+ * A node's addresses and pod networks.
  *
- * @param podNetworks empty until it has been given some
+ * @param podNetworks empty until the node has been assigned some
  */
 record Peer(String name, List<String> addresses, List<String> podNetworks) {
   Peer {
@@ -30,17 +30,17 @@ record Peer(String name, List<String> addresses, List<String> podNetworks) {
         ranges.ownedBy(name).stream().map(Network::toString).toList());
   }
 
-  /** The node's own address of the same kind as that network. */
+  /** Returns the node's address in the IP family of the network. */
   Optional<String> gateway(String network) {
-    return addresses.stream().filter(address -> areAlike(address, network)).findFirst();
+    return addresses.stream().filter(address -> sameFamily(address, network)).findFirst();
   }
 
   /** Whether both are IPv4, or both IPv6. */
-  static boolean areAlike(String one, String other) {
-    return isSix(one) == isSix(other);
+  static boolean sameFamily(String one, String other) {
+    return isIpv6(one) == isIpv6(other);
   }
 
-  static boolean isSix(String address) {
+  static boolean isIpv6(String address) {
     return address.indexOf(':') >= 0;
   }
 }

@@ -28,12 +28,15 @@ import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Maintains the network of the node's pods. It remains when the agent stops, because the pods keep running. */
+/**
+ * Maintains the network of the node's pods. The network stays when the agent stops, because the pods keep running. The
+ * worker of its {@link RuleSync} owns the mutable fields; the public methods are for any thread.
+ */
 public final class PodNetwork implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(PodNetwork.class);
   private static final ObjectMapper JSON = new ObjectMapper();
 
-  /** Repairs the routes to nodes that are not probed. The kernel deletes routes silently when their device is down. */
+  /** The resync period, for routes to nodes that are not probed. The kernel silently drops a down device's routes. */
   private static final Duration ROUND = Duration.ofSeconds(30);
   private static final int USUAL_AGENT_PORT = 10_250;
 
@@ -43,7 +46,7 @@ public final class PodNetwork implements AutoCloseable {
   private final RuleReporter reporter;
   private final RuleSync rounds;
   private final CompletableFuture<Void> guarded;
-  private final Runnable silence;
+  private final Runnable unsubscribe;
   private final CompletableFuture<Void> ready = new CompletableFuture<>();
   /** Why the pods of a node had no route in the last round, so that each cause is reported once. */
   private Map<String, String> unrouted = Map.of();
@@ -66,20 +69,20 @@ public final class PodNetwork implements AutoCloseable {
     this.nodes = nodes;
     this.reporter = reporter;
     this.rounds = new RuleSync("the pod network", new Writing(), ROUND, clock, reporter);
-    this.routing = new Routing(tools, rounds::news);
+    this.routing = new Routing(tools, rounds::requestSync);
     this.wireGuard = new WireGuard(tools, settings.client(), clock);
     this.table = new NetworkTable(tools, hostPorts);
     this.firewall = new HostFirewall(tools, settings.state());
     this.guarded = guarded;
-    var _ = guarded.thenRun(rounds::news);
-    this.silence = nodes.listen((before, after) -> {
+    var _ = guarded.thenRun(rounds::requestSync);
+    this.unsubscribe = nodes.listen((before, after) -> {
       if (!before.map(PodNetwork::inputs).equals(after.map(PodNetwork::inputs))) {
-        rounds.news();
+        rounds.requestSync();
       }
     });
   }
 
-  /** The fields of a node that a round depends on. */
+  /** Returns the fields of a node that a round depends on. */
   private static List<Object> inputs(Node node) {
     return List.of(PodRanges.Claim.of(node), ClusterNetwork.of(node), ClusterNetwork.unknownMode(node),
         WireGuard.publicKey(node), agentPort(node), Tunnel.translatedSources(node), NodeIps.router(node));
@@ -93,13 +96,13 @@ public final class PodNetwork implements AutoCloseable {
   /**
    * Starts; pods can be connected once the node has its pod network.
    *
-   * @param nodes of the whole cluster; closed by the caller
+   * @param nodes all nodes of the cluster; the caller closes the informer
    * @param guarded completes when network policies are in force, and pods may be connected
    */
   public static PodNetwork start(NetworkSettings settings, TypedInformer<Node> nodes, CompletableFuture<Void> guarded,
       InstantSource clock, RuleReporter reporter) {
     var network = new PodNetwork(settings, nodes, guarded, clock, reporter);
-    network.rounds.news();
+    network.rounds.requestSync();
     network.rounds.begin(nodes.synced());
     return network;
   }
@@ -109,7 +112,7 @@ public final class PodNetwork implements AutoCloseable {
     return Files.exists(configuration(configurations));
   }
 
-  /** The file by which the container runtime attaches pods. */
+  /** Returns the CNI file with which the container runtime attaches pods. */
   public static Path configuration(Path configurations) {
     return configurations.resolve(CniConfiguration.FILE);
   }
@@ -119,21 +122,18 @@ public final class PodNetwork implements AutoCloseable {
     return ready;
   }
 
-  /** For an informer of this node's pods. */
+  /** Handles an event of the informer for this node's pods. */
   public void podChanged(Optional<Pod> before, Optional<Pod> after) {
     if (hostPorts.podChanged(before, after)) {
-      rounds.news();
+      rounds.requestSync();
     }
   }
 
-  /**
-   * Repairs what may keep this node from another's pods, without waiting for the next round: a missing route, or a path
-   * that no longer works. Any thread; blocks.
-   */
+  /** Repairs a missing route or a broken path to another node's pods now, instead of in the next round. Blocks. */
   public void checkPath(Network podNetwork) throws InterruptedException {
     try {
       if (!routing.checkPath(podNetwork.toString())) {
-        rounds.news();
+        rounds.requestSync();
       }
     } catch (ToolFailure failed) {
       LOG.debug("Failed to look up the route to {}: {}", podNetwork, failed.getMessage());
@@ -158,7 +158,7 @@ public final class PodNetwork implements AutoCloseable {
       } else if (kernel.isPresent() && !settings.directories().foreignFiles().equals(ignored)) {
         return false;
       } else if (kernel.isPresent() && ready.isDone() && settings.directories().isEdited()) {
-        rounds.news();
+        rounds.requestSync();
       }
       return kernel.isEmpty() || (kernel.get().off(tools).isEmpty() && table.isIntact() && firewall.isUnchanged());
     }
@@ -205,7 +205,7 @@ public final class PodNetwork implements AutoCloseable {
     }
     routing.probe(plan, failures.keySet());
     configure(topology.self(), plan.mtu());
-    if (encrypted) { // It fails without the API, which must not keep the node's own pods from their network.
+    if (encrypted) { // Last, because it needs the API, whereas the node's own pods must not.
       wireGuard.publish(settings.nodeName(), all);
     }
   }
@@ -260,7 +260,7 @@ public final class PodNetwork implements AutoCloseable {
     boolean bridge = topology.mode() != Mode.NONE
         || (hasRulesForPods(node) && KernelSettings.hasBridgeFilter(KernelSettings.NET, tools));
     var wanted = new KernelSettings(KernelSettings.NET, bridge,
-        topology.self().podNetworks().stream().anyMatch(Peer::isSix), ClusterNetwork.of(node).serviceProxy());
+        topology.self().podNetworks().stream().anyMatch(Peer::isIpv6), ClusterNetwork.of(node).serviceProxy());
     kernel = Optional.of(wanted);
     wanted.apply(tools);
     if (wanted.proxy()) {
@@ -303,13 +303,13 @@ public final class PodNetwork implements AutoCloseable {
 
   private Topology topology(Node node, List<Peer> peers) throws IOException, InterruptedException {
     var self = peers.stream().filter(peer -> peer.name().equals(settings.nodeName())).findFirst().orElseThrow();
-    var routes = self.addresses().stream().anyMatch(Peer::isSix) ? tools.run("ip", "-j", "-6", "route", "show") : "[]";
+    var routes = self.addresses().stream().anyMatch(Peer::isIpv6) ? tools.run("ip", "-j", "-6", "route", "show") : "[]";
     var links = JSON.readTree(tools.run("ip", "-d", "-j", "addr", "show"));
     return new Topology(ClusterNetwork.of(node).mode(), self, peers,
         Underlay.of(links, JSON.readTree(routes), self.addresses()), links, settings.mtuMax());
   }
 
-  /** After the rules and routes, as the runtime counts the network as ready from then on. */
+  /** Writes the CNI configuration. Must follow rules and routes: the runtime then counts the network as ready. */
   private void configure(Peer self, Optional<Integer> mtu) throws IOException, InterruptedException {
     var own = self.podNetworks();
     if (own.isEmpty() || !guarded.isDone()) {
@@ -323,7 +323,7 @@ public final class PodNetwork implements AutoCloseable {
 
   @Override
   public void close() {
-    silence.run();
+    unsubscribe.run();
     rounds.close();
     routing.close();
   }

@@ -29,15 +29,16 @@ import java.util.stream.Stream;
 
 /**
  * Enforces network policies for the pods of a node. The rules stay when the agent stops; pods that start while it is
- * down cannot be reached until it runs again.
+ * down cannot be reached until it runs again. The worker of its {@link RuleSync} computes and writes the rules;
+ * informers only wake it.
  */
 public final class NetworkPolicies implements AutoCloseable {
-  /** Loading another firewall may have deleted the rules. */
-  private static final Duration HEALING = Duration.ofSeconds(30);
+  /** The time between full rewrites, because loading another firewall may have damaged the rules. */
+  private static final Duration RESYNC_PERIOD = Duration.ofSeconds(30);
   /** Refused policies are retried every five minutes, because finding them again is costly. */
-  private static final int HEALINGS_PER_RETRY = 10;
+  private static final int RESYNCS_PER_RETRY = 10;
 
-  /** Missing where the kernel was started without IPv6. */
+  /** This file is missing if the kernel was started without IPv6. */
   private static final Path IPV6 = Path.of("/proc/net/if_inet6");
 
   private final PolicySettings settings;
@@ -62,41 +63,41 @@ public final class NetworkPolicies implements AutoCloseable {
     this.tables = new Tables(settings.tools());
     this.refused = new RefusedPolicies(reporter);
     this.policies = TypedInformer.start(client, NetworkPolicy.TYPE, Selection.ALL, random);
-    this.rounds = new RuleSync("network policies", new Writing(), HEALING, clock, reporter);
+    this.rounds = new RuleSync("network policies", new Writing(), RESYNC_PERIOD, clock, reporter);
   }
 
   /**
-   * Starts.
+   * Starts enforcing.
    *
-   * @param client with the right to watch policies, pods and namespaces
-   * @param nodes of the whole cluster; closed by the caller
+   * @param client a client that may watch policies, pods and namespaces
+   * @param nodes all nodes of the cluster; the caller closes the informer
    */
   public static NetworkPolicies start(PolicySettings settings, ApiClient client, TypedInformer<Node> nodes,
       InstantSource clock, RandomGenerator random, RuleReporter reporter) {
     var started = new NetworkPolicies(settings, client, nodes, clock, random, reporter);
     started.policies.listen((before, after) -> {
       if (!before.map(NetworkPolicy::spec).equals(after.map(NetworkPolicy::spec))) {
-        started.rounds.news();
+        started.rounds.requestSync();
       }
     });
     nodes.listen((before, after) -> {
       if (!before.map(ProtectedNode::of).equals(after.map(ProtectedNode::of))
           || !before.map(ClusterNetwork::of).equals(after.map(ClusterNetwork::of))) {
-        started.rounds.news();
+        started.rounds.requestSync();
       }
     });
-    started.rounds.news();
+    started.rounds.requestSync();
     started.rounds.begin(CompletableFuture.allOf(started.policies.synced(), nodes.synced()));
     return started;
   }
 
-  /** Completes when the node has addresses for pods, and the policies that there were then hold for these. */
+  /** Completes when the node has a pod CIDR, and the policies known at that time are enforced for it. */
   public CompletableFuture<Void> ready() {
     return ready;
   }
 
   private final class Writing implements RuleSync.Work {
-    private int healings;
+    private int resyncs;
 
     @Override
     public void apply() throws ToolFailure, InterruptedException {
@@ -105,7 +106,7 @@ public final class NetworkPolicies implements AutoCloseable {
       if (protectedNode.isEmpty()) {
         return;
       }
-      var podsByNamespace = all.isEmpty() ? PodsByNamespace.NOBODY : known().podsByNamespace();
+      var podsByNamespace = all.isEmpty() ? PodsByNamespace.EMPTY : known().podsByNamespace();
       Function<List<NetworkPolicy>, List<RuleSet>> rules = some -> Stream.of(Family.values())
           .filter(family -> family == Family.IPV4 || Files.exists(IPV6))
           .map(family -> PolicyRules.of(some, podsByNamespace, protectedNode.get(), family)).toList();
@@ -122,7 +123,7 @@ public final class NetworkPolicies implements AutoCloseable {
 
     @Override
     public void rewrite() throws ToolFailure, InterruptedException {
-      if (++healings % HEALINGS_PER_RETRY == 0 && refused.retry()) {
+      if (++resyncs % RESYNCS_PER_RETRY == 0 && refused.retry()) {
         apply();
       }
       if (!enforced().isEmpty()) {
@@ -136,7 +137,7 @@ public final class NetworkPolicies implements AutoCloseable {
     }
   }
 
-  /** None if the cluster has switched enforcement off. */
+  /** Returns the policies to enforce; none if the cluster has switched enforcement off. */
   private Collection<NetworkPolicy> enforced() {
     boolean on = nodes.lister().get(ObjectKey.of(settings.nodeName())).map(ClusterNetwork::of)
         .map(ClusterNetwork::networkPolicy).orElse(true);
@@ -157,7 +158,7 @@ public final class NetworkPolicies implements AutoCloseable {
 
   private PolicyPods known() throws InterruptedException {
     if (pods.get().isEmpty()) {
-      pods.set(Optional.of(PolicyPods.start(client, random, rounds::news)));
+      pods.set(Optional.of(PolicyPods.start(client, random, rounds::requestSync)));
     }
     var book = pods.get().get();
     try {

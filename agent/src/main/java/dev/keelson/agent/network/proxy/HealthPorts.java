@@ -11,15 +11,15 @@ import java.util.Map;
 import java.util.function.BooleanSupplier;
 
 /**
- * Tells load balancers whether this node has endpoints of a service with {@code externalTrafficPolicy: Local}, on the
- * service's {@code healthCheckNodePort}.
+ * Reports to load balancers whether this node has endpoints of a service with {@code externalTrafficPolicy: Local}, on
+ * the service's {@code healthCheckNodePort}. Thread-safe.
  */
 public final class HealthPorts implements AutoCloseable {
   private final String node;
   private final ServiceBook services;
   private final BooleanSupplier healthy;
   private final Map<ObjectKey, HealthPort> open = new HashMap<>();
-  private Runnable silence = () -> { };
+  private Runnable unsubscribe = () -> { };
 
   private HealthPorts(String node, ServiceBook services, BooleanSupplier healthy) {
     this.node = node;
@@ -34,7 +34,7 @@ public final class HealthPorts implements AutoCloseable {
    */
   public static HealthPorts start(String node, ServiceBook services, BooleanSupplier healthy) {
     var ports = new HealthPorts(node, services, healthy);
-    ports.silence = services.listen(ports::renew);
+    ports.unsubscribe = services.listen(ports::renew);
     return ports;
   }
 
@@ -76,7 +76,7 @@ public final class HealthPorts implements AutoCloseable {
 
   @Override
   public synchronized void close() {
-    silence.run();
+    unsubscribe.run();
     open.values().forEach(HealthPort::close);
     open.clear();
   }

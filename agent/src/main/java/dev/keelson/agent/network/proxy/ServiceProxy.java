@@ -42,14 +42,15 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Routes packets for services to their endpoints. The rules stay when the agent stops, so connections continue, and the
- * next start takes them over.
+ * next start takes them over. The worker "rules of services" writes them, and owns the fields that are neither atomic
+ * nor volatile; the public methods are for any thread.
  */
 public final class ServiceProxy implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(ServiceProxy.class);
   private static final ObjectMapper JSON = new ObjectMapper();
 
-  /** How long rules may remain damaged by others. Writing ten thousand services takes half a second. */
-  private static final Duration HEALING = Duration.ofMinutes(5);
+  /** The time between full rewrites. Writing ten thousand services takes half a second. */
+  private static final Duration RESYNC_PERIOD = Duration.ofMinutes(5);
 
   private final ProxySettings settings;
   private Backend backend;
@@ -69,7 +70,7 @@ public final class ServiceProxy implements AutoCloseable {
   private final AtomicReference<Optional<NodeLocation>> place = new AtomicReference<>(Optional.empty());
   private final CompletableFuture<Void> ready = new CompletableFuture<>();
   private final Tools tools;
-  private final List<Runnable> silences = new ArrayList<>();
+  private final List<Runnable> subscriptions = new ArrayList<>();
   private final Conntrack conntrack;
   private final DepartedServers departed;
   private final UnreachablePods unreachablePods;
@@ -91,7 +92,7 @@ public final class ServiceProxy implements AutoCloseable {
     departed = new DepartedServers(DepartedServers.GRACE, conntrack::forget);
     unreachablePods = new UnreachablePods(conntrack, clock);
     metrics = new ProxyMetrics(clock);
-    rounds = new RuleSync("services", new Writing(), HEALING, clock, reporter);
+    rounds = new RuleSync("services", new Writing(), RESYNC_PERIOD, clock, reporter);
   }
 
   private Backend backend(boolean iptables) {
@@ -101,19 +102,19 @@ public final class ServiceProxy implements AutoCloseable {
   /**
    * Starts. The first rules are written when all services and the node are known.
    *
-   * @param services closed by the caller, as are the nodes
+   * @param services the services; the caller closes them and {@code nodes}
    */
   public static ServiceProxy start(ProxySettings settings, ServiceBook services, TypedInformer<Node> nodes,
       InstantSource clock, RuleReporter reporter) {
     var proxy = new ServiceProxy(settings, services, nodes, clock, reporter);
-    proxy.silences.add(services.listenToSlices(proxy.metrics::sliceChanged));
-    proxy.silences.add(services.listen(proxy::note));
-    proxy.silences.add(nodes.listen((_, after) -> after
+    proxy.subscriptions.add(services.listenToSlices(proxy.metrics::sliceChanged));
+    proxy.subscriptions.add(services.listen(proxy::note));
+    proxy.subscriptions.add(nodes.listen((_, after) -> after
         .filter(node -> node.name().equals(settings.nodeName())).ifPresent(proxy::follow)));
-    proxy.silences.add(nodes.listen((before, after) -> {
+    proxy.subscriptions.add(nodes.listen((before, after) -> {
       if (!before.map(NodeAddresses::inputs).equals(after.map(NodeAddresses::inputs))) {
         proxy.nodesChanged.set(true);
-        proxy.rounds.news();
+        proxy.rounds.requestSync();
       }
     }));
     proxy.rounds.begin(CompletableFuture.allOf(services.synced(), nodes.synced()));
@@ -122,14 +123,14 @@ public final class ServiceProxy implements AutoCloseable {
 
   private void note(ObjectKey service) {
     plans.note(service);
-    rounds.news();
+    rounds.requestSync();
   }
 
-  /** Sets the pod networks that this node cannot reach. Any thread. */
+  /** Sets the pod networks that this node cannot reach. */
   public void avoid(Set<Network> podNetworks) {
     if (!podNetworks.equals(unreachable)) {
       unreachable = Set.copyOf(podNetworks);
-      rounds.news();
+      rounds.requestSync();
     }
   }
 
@@ -140,7 +141,7 @@ public final class ServiceProxy implements AutoCloseable {
     boolean dnsSwitched = servesDns.getAndSet(cluster.dns()) != cluster.dns();
     var now = Optional.of(NodeLocation.of(node));
     if (!place.getAndSet(now).equals(now) || proxySwitched || dnsSwitched) {
-      rounds.news();
+      rounds.requestSync();
     }
   }
 
@@ -242,7 +243,7 @@ public final class ServiceProxy implements AutoCloseable {
     }
     reserved.apply(change, nodeAddresses, on, servesDns.get());
     if (on && !ready.isDone()) {
-      // An earlier agent may have used the other mode, whose endpoints would stay what they were.
+      // An earlier agent may have used the other mode, whose rules would keep stale endpoints.
       backend(settings.mode() != ProxySettings.Mode.IPTABLES).remove();
     }
     for (var flow : !on ? List.<List<String>>of() : ready.isDone()
@@ -277,29 +278,29 @@ public final class ServiceProxy implements AutoCloseable {
     return stale;
   }
 
-  /** The node's addresses, where its node ports are. */
+  /** Returns the node's addresses, at which node ports are served. */
   private Set<String> own() throws IOException, InterruptedException {
     return JSON.readTree(tools.run("ip", "-j", "addr", "show")).valueStream()
         .flatMap(link -> link.path("addr_info").valueStream()).map(each -> each.path("local").asText())
         .collect(Collectors.toSet());
   }
 
-  /** Completes when services that there were at the start can be reached. */
+  /** Completes when the services that existed at the start are reachable. */
   public CompletableFuture<Void> ready() {
     return ready;
   }
 
-  /** None while the cluster uses another proxy. Any thread. */
+  /** Returns the metrics; none while the cluster uses another proxy. */
   public List<dev.keelson.serving.metrics.Family> metrics() {
     return enabled.get() ? metrics.families() : List.of();
   }
 
-  /** Whether the rules have been written, and changes can be written too. Any thread. */
+  /** Whether the rules have been written, and changes can be written too. */
   public boolean isHealthy() {
     return ready.isDone() && rounds.isWorking();
   }
 
-  /** Records an event if a host port of this pod gets no traffic because the node needs the port. Any thread. */
+  /** Records an event if a host port of this pod gets no traffic because the node needs the port. */
   public void checkHostPorts(Pod pod) {
     var spec = pod.spec();
     var ports = Containers.withResources(spec).stream()
@@ -314,7 +315,7 @@ public final class ServiceProxy implements AutoCloseable {
 
   @Override
   public void close() {
-    silences.forEach(Runnable::run);
+    subscriptions.forEach(Runnable::run);
     rounds.close();
     departed.close();
   }

@@ -24,15 +24,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * API access with the node's own certificate, which is renewed before it expires. Requests that are in progress at that
- * moment fail and are retried like after any lost connection. The worker "certificate renewal" renews it, under the
- * same lock as {@link #adopt}; requests are for any thread.
+ * Sends API requests with the node's client certificate, and renews that before it expires. Requests that are in
+ * progress at that moment fail and are retried like after any lost connection. The worker "certificate renewal" renews
+ * it, under the same lock as {@link #adopt}; requests are for any thread.
  */
 public final class MemberTransport implements Transport, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(MemberTransport.class);
 
   /** The worker reads the clock this often, because the clock may be changed or the machine suspended. */
-  private static final Duration LOOK_PERIOD = Duration.ofMinutes(1);
+  private static final Duration CHECK_PERIOD = Duration.ofMinutes(1);
   /** How often the files are read, and a refused renewal is tried again. */
   private static final Duration RETRY_PERIOD = Duration.ofHours(1);
 
@@ -61,7 +61,7 @@ public final class MemberTransport implements Transport, AutoCloseable {
   }
 
   /**
-   * For a node that has joined.
+   * Opens the transport of a node that has joined.
    *
    * @param expired is called once, with a message, if the certificate expires: only a new join helps then
    */
@@ -85,7 +85,7 @@ public final class MemberTransport implements Transport, AutoCloseable {
       pauseStart = clock.instant();
       pauseEnd = pauseStart.plus(pauseLeft);
     }
-    var step = Collections.min(List.of(pauseLeft, LOOK_PERIOD));
+    var step = Collections.min(List.of(pauseLeft, CHECK_PERIOD));
     pauseLeft = pauseLeft.minus(step);
     return Next.after(step);
   }
@@ -109,12 +109,12 @@ public final class MemberTransport implements Transport, AutoCloseable {
     }
   }
 
-  /** Returns when to look again. */
+  /** Returns the time until the next check. */
   private synchronized Duration renewIfDue() throws InterruptedException {
     try {
       var due = membership.renewalDue();
       if (clock.instant().isBefore(due)) {
-        return membership.isEarly() ? LOOK_PERIOD : until(due);
+        return membership.isEarly() ? CHECK_PERIOD : until(due);
       }
       membership.renew(new RestClient(this));
       reconnect();
