@@ -29,14 +29,14 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Words a failure of a file, a port or a connection as one sentence with a remedy. Java's own message is often a bare
- * path, the name of a class, or missing.
+ * Describes a failure of a file, a port or a connection as one sentence with a remedy. Java's own message is often a
+ * bare path, the name of a class, or missing.
  */
 public final class Causes {
   private static final int DEPTH_MAX = 20;
-  /** How the listeners of all programs report a TCP port that they cannot open. Group 1 is the port. */
+  /** Matches the error of any listener that cannot open its TCP port. Group 1 is the port. */
   private static final Pattern LISTEN = Pattern.compile("listen (?:tcp|on|for peers on) \\S*:(\\d{1,5}): (.*)$");
-  /** What a wrapper prints for a cause without a message, as in Netty's {@code null: /10.0.0.1:2380}. */
+  /** Matches a wrapper's text for a cause without a message, as in Netty's {@code null: /10.0.0.1:2380}. */
   private static final Pattern MISSING =
       Pattern.compile("(?<=^|: )(null|(\\w+\\.)+[\\w$]+(Exception|Error))(: \\S*/\\S+)?$");
 
@@ -91,7 +91,7 @@ public final class Causes {
     return message.equals(cause.getMessage()) || message.equals(cause.toString());
   }
 
-  /** Cause and remedy, without the path. */
+  /** Returns the cause and the remedy, without the path. */
   public static String ofFile(FileSystemException failure) {
     var reason = Objects.requireNonNullElse(failure.getReason(), "input/output error").toLowerCase(Locale.ROOT);
     return switch (failure) {
@@ -138,7 +138,7 @@ public final class Causes {
         .orElseGet(() -> ofType(failure));
   }
 
-  /** Empty unless the failure is that this machine does not accept the certificate of the other side. */
+  /** Explains why this machine rejected the peer's certificate; empty for any other failure. */
   public static Optional<String> ofCertificate(Throwable failure) {
     var early = find(failure, CertificateNotYetValidException.class);
     if (early.isPresent()) {

@@ -15,7 +15,7 @@ public final class GoDialer {
 
   private GoDialer() {}
 
-  /** Tries all addresses of a host in turn: Java lists those of IPv4 first, even on a machine that has only IPv6. */
+  /** Tries all addresses of a host in turn: Java lists IPv4 addresses first, even on a machine that has only IPv6. */
   public static Socket connect(String host, int port, Duration timeout) throws IOException {
     return connect(List.of(InetAddress.getAllByName(host)), port, timeout);
   }

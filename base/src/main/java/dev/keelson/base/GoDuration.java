@@ -4,15 +4,15 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Durations as Go's {@code time} package reads and writes them: {@code 1h30m}, {@code 1.5s}, {@code 300ms}.
+ * Parses and formats durations as Go's {@code time} package does: {@code 1h30m}, {@code 1.5s}, {@code 300ms}.
  *
- * <p>Implementation notes: every command of etcdctl reads a few, and to wake Java's patterns and decimals for them
- * would take a tenth of its time. So the text is read once, character by character.
+ * <p>The parser is hand-written, because loading regular expressions and BigDecimal would take a tenth of the run time
+ * of an etcdctl command.
  */
 public final class GoDuration {
   private GoDuration() {}
 
-  /** Throws with Go's own words. */
+  /** Parses a duration, and fails with Go's error messages. */
   public static Duration parse(String text) throws GoSyntaxException {
     var start = text.startsWith("-") || text.startsWith("+") ? 1 : 0;
     if (text.length() == start) {
@@ -29,7 +29,7 @@ public final class GoDuration {
     }
   }
 
-  /** Empty when it is none, or longer than Go can hold. */
+  /** Parses a duration; empty if the text is invalid or exceeds Go's range. */
   public static Optional<Duration> find(String text) {
     try {
       return Optional.of(parse(text));
@@ -38,9 +38,7 @@ public final class GoDuration {
     }
   }
 
-  /**
-   * As {@link #find}, but never negative, and also with the forms of sleep(1): {@code 90} for seconds and {@code 7d}.
-   */
+  /** Like {@link #find}, but rejects negative values and also accepts the forms of sleep(1): {@code 90}, {@code 7d}. */
   public static Optional<Duration> findLenient(String text) {
     if (!text.matches("\\d{1,9}(\\.\\d{1,9})?[mhd]?")) {
       return find(text).filter(duration -> !duration.isNegative());
@@ -94,7 +92,7 @@ public final class GoDuration {
     return character >= '0' && character <= '9';
   }
 
-  /** Rounded as Go does; digits that no number holds any more count for nothing. */
+  /** Converts a fraction to nanoseconds. As in Go, digits that would overflow a long are ignored. */
   private static long fraction(String text, int start, int end, long unitNanos) {
     var digits = 0L;
     var scale = 1.0;
@@ -123,7 +121,7 @@ public final class GoDuration {
     return new GoSyntaxException("time: invalid duration " + GoQuote.octets(text));
   }
 
-  /** The largest unit that leaves a digit before the point; no trailing zeros. */
+  /** Formats in the largest unit that leaves a digit before the point, without trailing zeros. */
   public static String format(Duration duration) {
     var nanos = duration.toNanos();
     if (nanos == 0) {
@@ -150,17 +148,17 @@ public final class GoDuration {
     return minutes < 60 ? minutes + "m" : minutes / 60 + "h" + minutes % 60 + "m";
   }
 
-  /** {@code nanos} in units of {@code unitNanos}, a power of ten, without zeros at the end. */
+  /** Formats {@code nanos} in units of {@code unitNanos}, a power of ten, without trailing zeros. */
   private static String decimal(long nanos, long unitNanos) {
     return nanos / unitNanos + fraction(nanos % unitNanos, unitNanos);
   }
 
-  /** What comes after a number when there is a rest, a part of {@code unitNanos}: point and digits. */
+  /** Formats {@code rest / unitNanos} as a decimal point and digits; empty for zero. */
   static String fraction(long rest, long unitNanos) {
     if (rest == 0) {
       return "";
     }
-    var digits = Long.toString(unitNanos + rest); // a one in front keeps the zeros behind it
+    var digits = Long.toString(unitNanos + rest); // the leading 1 preserves leading zeros
     var end = digits.length();
     while (digits.charAt(end - 1) == '0') {
       end--;

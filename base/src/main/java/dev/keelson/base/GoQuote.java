@@ -7,7 +7,7 @@ import java.util.Collection;
 import java.util.Locale;
 import java.util.stream.Collectors;
 
-/** Go's {@code %q}: a string literal, in which octets that are not UTF-8 stand as {@code \xNN}. */
+/** Quotes strings like Go's {@code %q}. Bytes that are not UTF-8 become {@code \xNN}. */
 public final class GoQuote {
   private GoQuote() {}
 
@@ -30,12 +30,12 @@ public final class GoQuote {
     return quoted.append('"').toString();
   }
 
-  /** A {@code []string}: {@code ["a" "b"]}. */
+  /** Formats a list like a {@code []string}: {@code ["a" "b"]}. */
   public static String list(Collection<String> texts) {
     return texts.stream().map(GoQuote::quote).collect(Collectors.joining(" ", "[", "]"));
   }
 
-  /** As errors of Go's {@code time} package quote: beyond ASCII, and before the blank, octet by octet. */
+  /** Quotes as the errors of Go's {@code time} package do, which escape each control or non-ASCII byte. */
   public static String octets(String text) {
     var quoted = new StringBuilder(text.length() + 2).append('"');
     for (var octet : Octets.of(text)) {
@@ -79,7 +79,7 @@ public final class GoQuote {
     }
   }
 
-  /** Letters, marks, numbers, punctuation, symbols, and of blanks the ordinary one only. */
+  /** Whether this is a letter, mark, number, punctuation, symbol or the ASCII space. */
   private static boolean isPrintable(int character) {
     return switch (Character.getType(character)) {
       case Character.CONTROL, Character.FORMAT, Character.SURROGATE, Character.PRIVATE_USE, Character.UNASSIGNED,

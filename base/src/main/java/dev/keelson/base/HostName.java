@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** This machine's name, as Go reads it. Java's own way fails on a machine whose name does not resolve. */
+/** Reads the host name as Go does. {@code InetAddress.getLocalHost} fails if the name does not resolve. */
 public final class HostName {
   private HostName() {}
 

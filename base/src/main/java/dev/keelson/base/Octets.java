@@ -3,7 +3,7 @@ package dev.keelson.base;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Conversion between text and bytes that need not be UTF-8, without loss: keys, values and shell arguments may be any
+ * Converts between text and bytes that need not be UTF-8, without loss: keys, values and shell arguments may be any
  * bytes. A byte that is not part of a valid character becomes a lone surrogate, from U+DC80 to U+DCFF.
  */
 public final class Octets {
@@ -13,7 +13,7 @@ public final class Octets {
 
   public static String text(byte[] octets) {
     var text = new StringBuilder(octets.length);
-    var from = 0; // of characters that are not in the text yet
+    var from = 0; // the first byte that has not been appended yet
     for (var at = 0; at < octets.length;) {
       var length = Utf8.length(octets, at);
       if (length == 0) {

@@ -6,8 +6,8 @@ import java.util.Base64;
 import java.util.regex.Pattern;
 
 /**
- * The blocks of a PEM file (RFC 7468), in the strict form that every parser reads. Like Go, it skips everything
- * else, including damaged blocks. It also accepts indentation, blank lines and blanks at the ends of lines.
+ * Normalizes a PEM file to the strict form of RFC 7468, which every parser reads. Like Go, it skips damaged blocks and
+ * other text. It also accepts indentation, blank lines and trailing blanks. Immutable once decoded.
  */
 public final class PemText {
   private static final String BEGIN = "-----BEGIN ";
@@ -121,7 +121,7 @@ public final class PemText {
     return all.toString();
   }
 
-  /** For parsers of certificates, which fail on a key in the same file. */
+  /** Returns the blocks other than keys, because certificate parsers fail on a key in the same file. */
   public String blocksWithoutKeys() {
     return others.toString();
   }

@@ -20,7 +20,7 @@ public final class PortOwner {
 
   private PortOwner() {}
 
-  /** For example {@code etcd (pid 512)}; empty if it is not known. */
+  /** Returns the listening process, such as {@code etcd (pid 512)}; empty if it is not known. */
   public static Optional<String> of(int port) {
     var sockets = sockets(port);
     return sockets.isEmpty() ? Optional.empty() : ProcessHandle.allProcesses()

@@ -12,9 +12,9 @@ public final class Product {
 
   private Product() {}
 
-  /** Such as {@code 1.2.3}; {@code unknown} for classes that are not packed into jars yet. */
+  /** Returns a version such as {@code 1.2.3}, or {@code unknown} if the classes are not in a jar. */
   public static String version() {
-    // Not the code source: a class from the servers' AOT cache has no usable one.
+    // A class from the AOT cache has no usable code source, so this uses the URL of the resource.
     return versionOf(String.valueOf(Product.class.getResource("Product.class")));
   }
 
@@ -23,7 +23,7 @@ public final class Product {
     return jar.find() ? jar.group(1) : "unknown";
   }
 
-  /** As Go, Kubernetes and OCI images name it: {@code amd64}, {@code arm64}. */
+  /** Returns the architecture as Go, Kubernetes and OCI images name it: {@code amd64}, {@code arm64}. */
   public static String architecture() {
     return architectureOf(System.getProperty("os.arch", ""));
   }

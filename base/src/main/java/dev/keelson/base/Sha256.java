@@ -10,7 +10,7 @@ import java.util.HexFormat;
 public final class Sha256 {
   private Sha256() {}
 
-  /** For input that arrives in pieces. */
+  /** Returns a digest for input that arrives in pieces. */
   public static MessageDigest newDigest() {
     try {
       return MessageDigest.getInstance("SHA-256");

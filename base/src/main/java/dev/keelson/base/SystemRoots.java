@@ -34,7 +34,7 @@ public final class SystemRoots extends Provider {
   /** The key store type, as dist/scripts/runtime.sh names it. */
   static final String TYPE = "SystemRoots";
 
-  /** Debian and its relatives, Fedora and its relatives, SUSE, others. */
+  /** The bundles of the Debian family, the Fedora family, SUSE, and other distributions. */
   private static final List<String> BUNDLES = List.of("/etc/ssl/certs/ca-certificates.crt",
       "/etc/pki/tls/certs/ca-bundle.crt", "/etc/ssl/ca-bundle.pem", "/etc/ssl/cert.pem");
 
@@ -44,7 +44,7 @@ public final class SystemRoots extends Provider {
     this(Stream.concat(Stream.ofNullable(System.getenv("SSL_CERT_FILE")), BUNDLES.stream()).map(Path::of).toList());
   }
 
-  /** The first of the bundles that is a file counts. */
+  /** Uses the first bundle that exists. */
   SystemRoots(List<Path> bundles) {
     super(TYPE, "1", "The CA certificates of the operating system");
     putService(new Service(this, "KeyStore", TYPE, Store.class.getName(), null, null) {

@@ -25,14 +25,14 @@ import java.util.Locale;
  * cause. They never quote the file, which may contain secrets.
  *
  * @param name the path, or another description of the source
- * @param text without byte order marks; lines end with LF
+ * @param text the content, without byte order marks and with LF line ends
  */
 public record TextFile(String name, String text) {
-  /** A file of 100,000 tokens is smaller. The limit is for a wrong path, such as that of a disk or a snapshot. */
+  /** Guards against a wrong path, such as a disk or a snapshot. A file of 100,000 tokens still fits. */
   public static final int BYTES_MAX = 32 << 20;
 
   private static final String BYTE_ORDER_MARK = "\uFEFF";
-  /** Stands for invalid bytes while they are located; a noncharacter, so no text has it. */
+  /** Temporarily marks invalid bytes. It is a noncharacter, so no text contains it. */
   private static final char INVALID = '\uFFFF';
   private static final int SAMPLED_BYTES = 512;
 
@@ -41,7 +41,7 @@ public record TextFile(String name, String text) {
     return decode(file.toString(), bytes(file));
   }
 
-  /** As {@link #read}, for content that is in memory. */
+  /** Decodes content that is in memory, with the checks of {@link #read}. */
   public static TextFile decode(String name, byte[] bytes) throws IOException {
     var decoded = new TextFile(name, text(bytes));
     var lines = decoded.lines();
@@ -59,7 +59,7 @@ public record TextFile(String name, String text) {
     return new TextFile(name, decoded.text.replace(INVALID, '\uFFFD'));
   }
 
-  /** As {@link #decode}, for formats whose readers skip what they do not understand: invalid bytes become U+FFFD. */
+  /** Replaces invalid bytes with U+FFFD, for formats whose readers skip what they do not understand. */
   public static TextFile decodeLeniently(String name, byte[] bytes) {
     return new TextFile(name, text(bytes).replace(INVALID, '\uFFFD'));
   }
@@ -150,8 +150,8 @@ public record TextFile(String name, String text) {
   }
 
   /**
-   * An error of the file's format. A parser rarely fails at the invisible or look-alike character that is the cause,
-   * so the message also names the nearest one.
+   * Creates a syntax error. Its message also names the nearest invisible or look-alike character, because parsers often
+   * report such a character at a later position.
    *
    * @param line 0 if it is not known
    */

@@ -2,13 +2,13 @@ package dev.keelson.base;
 
 import java.util.Optional;
 
-/** Finds what web pages, chats and word processors put into a text, and what is hard to see in an editor. */
+/** Finds invisible and look-alike characters, as in text pasted from web pages, chats and word processors. */
 public final class Typography {
   private static final String QUOTES = "\u2018\u2019\u201a\u201c\u201d\u201e\u00ab\u00bb";
 
   private Typography() {}
 
-  /** The first such problem of a line, outside its comment, with the remedy. */
+  /** Describes the first such character outside the line's comment, with a remedy. */
   public static Optional<String> problem(String line) {
     var content = beforeComment(line);
     var unindented = content.stripLeading();
@@ -27,7 +27,7 @@ public final class Typography {
         : Optional.empty();
   }
 
-  /** What this character is and what to write instead, if it is invisible or looks like one of ASCII. */
+  /** Describes a character and its replacement, if it is invisible or looks like an ASCII character. */
   public static Optional<String> problem(char character) {
     if (character < 0x80) {
       return Optional.empty();
@@ -63,7 +63,7 @@ public final class Typography {
         || Character.getType(character) == Character.FORMAT;
   }
 
-  /** Without {@linkplain #isBlank blanks} at its ends. */
+  /** Removes leading and trailing {@linkplain #isBlank blanks}. */
   public static String strip(String text) {
     int from = 0;
     int to = text.length();

@@ -1,10 +1,10 @@
 package dev.keelson.base;
 
-/** Tells which bytes form a valid UTF-8 character (The Unicode Standard, table 3-7), as Go does. */
+/** Determines which bytes form a valid UTF-8 character (The Unicode Standard, table 3-7), as Go does. */
 public final class Utf8 {
   private Utf8() {}
 
-  /** How many octets the character at a position has; 0 when none begins there. */
+  /** Returns the length in bytes of the character at a position, or 0 if no valid character starts there. */
   public static int length(byte[] bytes, int at) {
     var first = bytes[at] & 0xff;
     if (first < 0x80) {
@@ -22,7 +22,7 @@ public final class Utf8 {
     return length;
   }
 
-  /** Some leading octets narrow the next one: no overlong forms, no surrogates, nothing above U+10FFFF. */
+  /** Checks the second byte, which rules out overlong forms, surrogates and values above U+10FFFF. */
   private static boolean secondFits(int first, int second) {
     return switch (first) {
       case 0xe0 -> second >= 0xa0 && second <= 0xbf;

@@ -3,7 +3,7 @@ package dev.keelson.base;
 import java.util.UUID;
 import java.util.random.RandomGenerator;
 
-/** Makes UUIDs from a generator that a simulation can seed. */
+/** Creates UUIDs from a generator that a simulation can seed. */
 public final class Uuids {
   private Uuids() {}
 

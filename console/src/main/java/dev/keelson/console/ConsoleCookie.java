@@ -29,7 +29,7 @@ public final class ConsoleCookie {
     return new ConsoleCookie(mode, "Strict");
   }
 
-  /** For a login in progress: the browser also sends it when an identity provider redirects back. */
+  /** Returns the cookie of a login in progress, which the browser also sends after an identity provider's redirect. */
   public static ConsoleCookie login() {
     return new ConsoleCookie("login", "Lax");
   }
@@ -51,14 +51,14 @@ public final class ConsoleCookie {
     return set(call, "", Duration.ZERO);
   }
 
-  /** A Cookie header without the console's cookies; empty if no other remains. */
+  /** Removes the console's cookies from a Cookie header; empty if no other cookie remains. */
   public static Optional<String> removeFrom(String header) {
     return !isMentionedIn(header) ? Optional.of(header)
         : Optional.of(pairs(header).filter(pair -> !isMentionedIn(pair)).collect(Collectors.joining("; ")))
             .filter(others -> !others.isEmpty());
   }
 
-  /** Looks at more than the name, because browsers send the value of a cookie without a name as if it had one. */
+  /** Searches values too, because the value of a nameless cookie can pose as {@code name=value}. */
   public static boolean isMentionedIn(String header) {
     return header.toLowerCase(Locale.ROOT).contains(PREFIX);
   }

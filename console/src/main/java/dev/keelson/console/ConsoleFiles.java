@@ -17,8 +17,8 @@ import java.util.regex.Pattern;
 import java.util.zip.GZIPInputStream;
 
 /**
- * Serves the console's page and assets from the class path. They contain no data, so they need no authentication. Any
- * thread that may block: a file is read at its first request.
+ * Serves the console's page and assets from the class path. They contain no data, so they need no authentication.
+ * Thread-safe. The first request for a file blocks while the file is read.
  */
 public final class ConsoleFiles {
   /** The path of the console's first page. */
@@ -35,7 +35,7 @@ public final class ConsoleFiles {
   private final String directory;
   private final SecureRandom random = new SecureRandom();
 
-  /** Only files that exist, so clients cannot make it grow. */
+  /** Holds only files that exist, so clients cannot make it grow. */
   private final Map<String, byte[]> cache = new ConcurrentHashMap<>();
 
   public ConsoleFiles() {
@@ -51,7 +51,7 @@ public final class ConsoleFiles {
     return path.startsWith(ROOT) || path.equals(BARE_ROOT);
   }
 
-  /** Answers a request for a {@linkplain #isConsolePath console path}. All but assets get the page, which routes. */
+  /** Serves a {@linkplain #isConsolePath console path}. All paths but assets get the single-page app. */
   public void answer(HttpCall call) {
     if (!call.method().equals("GET") && !call.method().equals("HEAD")) {
       text(call, 405, "method not allowed", new Header("Allow", "GET, HEAD"));

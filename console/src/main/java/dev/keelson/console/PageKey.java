@@ -7,15 +7,15 @@ import java.security.MessageDigest;
 import java.util.List;
 
 /**
- * The value that a page sends in {@link RequestCheck#HEADER}. A session requires the value of its login. Browsers send
- * the cookie to every port of the host, such as a node port or a port-forward; a random key in the storage of the
- * console's origin makes the cookie useless there.
+ * Binds a session to a random key that the page sends in {@link RequestCheck#HEADER} with the login and every request.
+ * Browsers send the cookie to every port of the host, such as a node port or a port-forward. Only the console's origin
+ * can read the key, so the cookie is useless on those ports.
  */
 public final class PageKey {
-  /** A page cannot add headers to a WebSocket's handshake. */
+  /** The query parameter that carries the key in a WebSocket handshake, to which a page cannot add headers. */
   private static final String PARAMETER = "consoleKey";
 
-  /** What a client without a key sends in the header. */
+  /** The header value of a client that has no key. */
   private static final String NONE = "1";
   private static final int CHARACTERS_MAX = 128;
 

@@ -3,10 +3,7 @@ package dev.keelson.console;
 import dev.keelson.serving.http.HttpCall;
 import java.util.Optional;
 
-/**
- * Tells the console's requests from those that another page makes a browser send. SameSite is not enough for that: a
- * page on another port of the same host is on the same site.
- */
+/** Detects cross-site request forgery. SameSite is not enough: another port of the host counts as the same site. */
 public final class RequestCheck {
   /** Another origin can send this header only after a CORS preflight, which no server allows. */
   public static final String HEADER = "X-Keelson-Console";

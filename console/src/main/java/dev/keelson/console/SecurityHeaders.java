@@ -4,7 +4,7 @@ import dev.keelson.serving.http.Header;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The response headers that restrict what a browser does with the console. Each list can take more. */
+/** The response headers that restrict what a browser does with the console. Callers may add to the returned lists. */
 public final class SecurityHeaders {
   private static final String POLICY = "Content-Security-Policy";
   private static final String CACHE = "Cache-Control";
@@ -14,17 +14,17 @@ public final class SecurityHeaders {
       new Header("Referrer-Policy", "same-origin"),
       new Header("Cross-Origin-Resource-Policy", "same-origin"));
 
-  /** For responses that are not meant to be opened as a page, such as an SVG image. */
+  /** The policy for responses that are not meant to be opened as a page, such as an SVG image. */
   private static final Header NOTHING = new Header(POLICY, "default-src 'none'; frame-ancestors 'none'");
 
   private SecurityHeaders() {}
 
-  /** For data of a session, which must not be cached. */
+  /** Returns the headers for a session's data, which must not be cached. */
   public static List<Header> data() {
     return with(NOTHING, new Header(CACHE, "no-store"));
   }
 
-  /** For a file whose name contains the hash of its content. */
+  /** Returns the headers for a file whose name contains the hash of its content. */
   static List<Header> asset() {
     return with(NOTHING, new Header(CACHE, "public, max-age=31536000, immutable"),
         new Header("Vary", "Accept-Encoding"));

@@ -2,8 +2,8 @@
  * The web console's files, and the rules that keep a browser session safe: security headers, the cookie and the check
  * of a request's origin.
  *
- * <p>Enter at {@link dev.keelson.console.ConsoleFiles}, {@link dev.keelson.console.ConsoleCookie} and {@link
- * dev.keelson.console.RequestCheck}. The only state is a cache of files, which any thread may use.
+ * <p>Start at {@link dev.keelson.console.ConsoleFiles}, {@link dev.keelson.console.ConsoleCookie} and
+ * {@link dev.keelson.console.RequestCheck}. They run on the threads of requests, and are thread-safe.
  *
  * <p>Must not know: Kubernetes, etcd, users, where sessions are stored.
  */

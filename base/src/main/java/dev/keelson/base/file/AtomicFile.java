@@ -15,8 +15,8 @@ import java.util.Optional;
 
 /**
  * Replaces a file so that a reader, or a restart after a power cut, finds either the old content or the new. It writes
- * a draft, syncs it, renames it, and syncs the directory. A symbolic link is replaced, not followed. Writers that share
- * a draft need a lock.
+ * a temporary file (the draft), syncs it, renames it, and syncs the directory. A symbolic link is replaced, not
+ * followed. Immutable, but concurrent writers of the same draft need a lock.
  */
 public final class AtomicFile {
   private static final String PRIVATE = "rw-------";
@@ -38,7 +38,7 @@ public final class AtomicFile {
     this.mode = mode;
   }
 
-  /** The draft is {@code NAME.new}, which {@code keelson reset} knows. The umask determines the mode. */
+  /** The draft is {@code NAME.new}, which {@code keelson reset} also removes. The umask determines the mode. */
   public static AtomicFile at(Path file) {
     return new AtomicFile(file, file.resolveSibling(file.getFileName() + ".new"), Optional.empty());
   }
@@ -48,22 +48,22 @@ public final class AtomicFile {
     return new AtomicFile(file, file.resolveSibling(name), mode);
   }
 
-  /** For directories whose readers take every file, unless its name begins with a dot. */
+  /** Starts the draft's name with a dot, for directories whose readers load every other file. */
   public AtomicFile withHiddenDraft() {
     return withDraft("." + file.getFileName() + ".part");
   }
 
-  /** For example {@code rw-r--r--}, regardless of the umask. Until it is complete, only its owner can read it. */
+  /** Sets a mode such as {@code rw-r--r--}, regardless of the umask. Only the owner can read the incomplete file. */
   public AtomicFile withMode(String permissions) {
     return new AtomicFile(file, draft, Optional.of(permissions));
   }
 
-  /** With mode 600. */
+  /** Writes a file with mode 600. */
   public static void writeSecret(Path file, String text) throws IOException {
     at(file).withMode(PRIVATE).write(text);
   }
 
-  /** With mode 644. */
+  /** Writes a file with mode 644. */
   public static void writePublic(Path file, String text) throws IOException {
     at(file).withMode("rw-r--r--").write(text);
   }
@@ -108,7 +108,7 @@ public final class AtomicFile {
     syncDirectoryOf(file);
   }
 
-  /** As {@link #commit}, but fails if the file exists. */
+  /** Like {@link #commit}, but fails if the file exists. */
   public static void commitNew(Path draft, Path file) throws IOException {
     FileSync.sync(draft);
     Files.move(draft, file);

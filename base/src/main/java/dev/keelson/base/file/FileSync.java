@@ -11,8 +11,8 @@ public final class FileSync {
   private FileSync() {}
 
   /**
-   * The content of a file, or the names in a directory, survive a power cut once this returns. An interrupt stays
-   * pending, because callers would take it for a failure of the disk.
+   * Makes the content of a file, or the entries of a directory, durable. An interrupt does not abort the call and stays
+   * pending, because callers would mistake it for a disk failure.
    */
   public static void sync(Path path) throws IOException {
     boolean interrupted = false;

@@ -14,16 +14,16 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A mount point.
+ * An entry of the mount table.
  *
- * @param root which directory of its file system is seen there
- * @param target where
- * @param type of the file system, such as {@code tmpfs}
- * @param options of the file system, separated by commas
- * @param shared whether mounts and unmounts below it propagate to its copies
+ * @param root the directory of the file system that is mounted
+ * @param target the mount point
+ * @param type the file system type, such as {@code tmpfs}
+ * @param options the comma-separated options of the file system
+ * @param shared whether mounts and unmounts below it propagate to its peers
  */
 public record Mount(Path root, Path target, String type, String options, boolean shared) {
-  /** Where a line of {@code mountinfo} has what (proc_pid_mountinfo(5)). */
+  /** The indexes of the fields in a line of {@code mountinfo} (proc_pid_mountinfo(5)). */
   private static final int ROOT = 3;
 
   private static final int TARGET = 4;
@@ -86,7 +86,7 @@ public record Mount(Path root, Path target, String type, String options, boolean
   }
 
   private static Path path(String written) {
-    if (isPlain(written)) { // a full node has hundreds of mounts, and the way below is many times slower
+    if (isPlain(written)) { // a full node has hundreds of mounts, and the code below is many times slower
       return Path.of(written);
     }
     var bytes = ESCAPE.matcher(written)

@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 public final class SearchPath {
   private SearchPath() {}
 
-  /** The first match. Relative ones are skipped, so that root runs nothing from its working directory. */
+  /** Returns the first absolute match, so that root runs nothing from its working directory. */
   public static Optional<Path> find(String program, String path) {
     return matches(program, path).filter(Path::isAbsolute).findFirst();
   }

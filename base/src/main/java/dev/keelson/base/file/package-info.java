@@ -1,5 +1,5 @@
 /**
- * Writes files atomically and durably, and finds programs and mount points. No state; any thread.
+ * Writes files atomically and durably, and finds programs and mount points. All classes are thread-safe.
  *
  * <p>Must not know: what is in the files.
  */

@@ -6,7 +6,7 @@ import java.util.List;
  * A histogram of durations at one moment.
  *
  * @param boundsSeconds upper bounds, ascending, without the infinite one
- * @param counts one more than bounds; not cumulative
+ * @param counts the count of each bucket, including the infinite one; not cumulative
  */
 public record Histogram(List<Double> boundsSeconds, List<Long> counts, double sumSeconds) {
   public Histogram {

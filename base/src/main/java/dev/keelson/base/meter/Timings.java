@@ -6,7 +6,7 @@ import java.util.concurrent.atomic.DoubleAdder;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Counts durations in buckets. Any thread. */
+/** Counts durations in buckets. Thread-safe. */
 public final class Timings {
   private static final double NANOS = 1e9;
 
@@ -20,12 +20,12 @@ public final class Timings {
     this.counts = new AtomicLongArray(boundsSeconds.size() + 1);
   }
 
-  /** In buckets that double from {@code first} on. */
+  /** Creates buckets whose bounds double, starting at {@code firstSeconds}. */
   public static Timings doubling(double firstSeconds, int bounds) {
     return new Timings(Stream.iterate(firstSeconds, bound -> bound * 2).limit(bounds).toList());
   }
 
-  /** In etcd's buckets for the disk: from 1 ms to 8.192 s. */
+  /** Creates etcd's buckets for disk latency, from 1 ms to 8.192 s. */
   public static Timings ofDisk() {
     return doubling(0.001, 14);
   }

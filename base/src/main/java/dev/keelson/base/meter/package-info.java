@@ -1,7 +1,7 @@
 /**
  * Histograms of durations, for metrics.
  *
- * <p>Enter at {@link dev.keelson.base.meter.Timings}. Any thread may count and read.
+ * <p>Start at {@link dev.keelson.base.meter.Timings}, which is thread-safe.
  *
  * <p>Must not know: what is measured.
  */

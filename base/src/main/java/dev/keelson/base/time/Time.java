@@ -7,7 +7,7 @@ import java.time.Duration;
  */
 @FunctionalInterface
 public interface Time {
-  /** For measuring on this machine only; its zero means nothing; never jumps back. */
+  /** Returns a time that never decreases. Only differences on the same machine are meaningful. */
   long monotonicNanos();
 
   default double secondsSince(long nanos) {

@@ -1,5 +1,6 @@
 /**
- * Clocks and delays. {@link dev.keelson.base.time.SystemTime} is the only class that reads the machine's. No state.
+ * Clocks and delays. {@link dev.keelson.base.time.SystemTime} is the only class that reads the system clocks. All
+ * classes are thread-safe.
  *
  * <p>Must not know: what is timed.
  */

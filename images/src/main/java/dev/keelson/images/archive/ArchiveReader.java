@@ -19,9 +19,9 @@ public final class ArchiveReader {
   private ArchiveReader() {}
 
   /**
-   * Returns at least one image; of an image for several platforms, that for this machine.
+   * Returns at least one image. A multi-platform image yields its variant for this machine.
    *
-   * @param source what error messages call the archive
+   * @param source the archive's name in error messages
    * @param scratch receives the blobs
    * @throws UserError if any image of the archive is unusable
    * @throws IOException if the blobs cannot be written
@@ -33,7 +33,7 @@ public final class ArchiveReader {
     return images;
   }
 
-  /** The same by architecture. Each image has at least one of those given; the first is that of this machine. */
+  /** Returns each image's variants for the given architectures, at least one. This machine's must be listed first. */
   public static Map<ImageName, Map<String, Image>> read(
       String source, InputStream in, Scratch scratch, List<String> architectures) throws IOException {
     try {
@@ -55,7 +55,7 @@ public final class ArchiveReader {
     }
   }
 
-  /** Where an archive has both formats, the OCI layout keeps the digest that the image had before. */
+  /** Prefers the OCI layout if an archive has both formats, because it preserves the image's digest. */
   private static Map<ImageName, Map<String, Image>> images(Entries entries, Scratch scratch, List<String> architectures)
       throws IOException {
     var index = entries.find(ArchiveWriter.INDEX);

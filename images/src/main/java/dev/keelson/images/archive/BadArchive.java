@@ -18,7 +18,7 @@ final class BadArchive extends IOException {
     return new BadArchive("is not an image archive (" + detail + "): create one with \"docker save -o FILE NAME\"");
   }
 
-  /** Text from an archive, made fit for one line of a terminal. */
+  /** Shortens text from an archive and replaces its control characters, for display in a terminal. */
   static String shown(String text) {
     var line = text.replaceAll("\\p{Cc}", "?");
     return line.length() > 200 ? line.substring(0, 200) + "..." : line;

@@ -10,7 +10,7 @@ import java.util.HexFormat;
 import org.apache.commons.compress.compressors.bzip2.BZip2CompressorInputStream;
 import org.apache.commons.compress.compressors.gzip.GzipCompressorInputStream;
 
-/** Recognises a compression by the first bytes of a stream, whatever the name of its file. */
+/** Decompresses a stream, whose format it detects from the first bytes. */
 final class Decompression {
   enum Format { NONE, GZIP, BZIP2, ZSTD, XZ }
 

@@ -63,7 +63,8 @@ final class Entries {
   private void add(TarArchiveEntry entry, InputStream content, Scratch scratch) throws IOException {
     var name = inside(entry.getName());
     if (entry.isSymbolicLink()) {
-      // A link that leads outside is an error only if it is followed: a root file system deserves another message.
+      // A link that leads outside fails only when it is followed, so that an exported root file system gets its own
+      // error message.
       var target = entry.getLinkName();
       links.put(name, bounded(target.startsWith("/") ? target : name.substring(0, name.lastIndexOf('/') + 1) + target));
     } else if (entry.isLink()) {
@@ -78,7 +79,7 @@ final class Entries {
     }
   }
 
-  /** Separates the archive's faults from those of the disk that it is written to. */
+  /** Reports a read error as a damaged archive, to distinguish it from an error in writing the blobs. */
   private static <T> T reading(Reading<T> reading) throws BadArchive {
     try {
       return reading.read();

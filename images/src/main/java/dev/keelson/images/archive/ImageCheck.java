@@ -21,7 +21,7 @@ final class ImageCheck {
 
   private ImageCheck() {}
 
-  /** Of a configuration, or of the platform field of a descriptor. */
+  /** Returns the platform of an image configuration, or of a descriptor's platform field. */
   static String platform(JsonNode node) {
     return node.path("os").asText() + "/" + node.path("architecture").asText();
   }
@@ -49,7 +49,7 @@ final class ImageCheck {
     return document;
   }
 
-  /** Makes sure that the layers are those that the configuration lists, or every node would fail to unpack them. */
+  /** Verifies the layers against the configuration. A mismatch would make every node fail to unpack the image. */
   static void layers(ImageName name, Image image) throws IOException {
     var diffIds = config(image.config()).path("rootfs").path("diff_ids");
     if (diffIds.size() != image.layers().size()) {
@@ -77,7 +77,7 @@ final class ImageCheck {
     return diffId.equals("sha256:" + Sha256.hex(hash));
   }
 
-  /** The format of docker save does not say how a layer is compressed. */
+  /** Sets the media type from the content, because {@code docker save} does not record a layer's compression. */
   static Blob typed(Blob layer) throws IOException {
     try (var in = new BufferedInputStream(Files.newInputStream(layer.file()))) {
       return layer.as(switch (Decompression.format(in)) {

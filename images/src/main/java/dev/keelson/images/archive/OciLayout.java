@@ -18,7 +18,7 @@ import java.util.TreeSet;
 
 /** Finds the images for some platforms in an OCI layout. */
 final class OciLayout {
-  /** Indexes refer to indexes, but not deeper than this in practice. */
+  /** The deepest nesting of indexes that is accepted. */
   private static final int DEPTH_MAX = 4;
 
   private final Entries entries;

@@ -9,9 +9,9 @@ import dev.keelson.images.oci.Scratch;
 import java.io.IOException;
 import java.util.List;
 
-/** How the containers of an image run, in the terms of a Dockerfile. */
+/** Builds an image from layers and the settings of a Dockerfile. Not thread-safe. */
 public final class ImageSettings {
-  /** The usual time of reproducible images. */
+  /** The conventional creation time of reproducible images. */
   private static final String CREATED = "1970-01-01T00:00:00Z";
 
   private final ObjectNode settings = Json.object();

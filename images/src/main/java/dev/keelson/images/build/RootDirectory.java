@@ -23,8 +23,9 @@ import java.util.zip.Deflater;
 import java.util.zip.GZIPOutputStream;
 
 /**
- * The files of one layer. Paths are absolute, parent directories are created as needed, and a later entry replaces an
- * earlier one. Every user can read every file. The same files give the same digest, whatever their owners and times.
+ * Collects the files of one layer. Paths are absolute, parent directories are created as needed, and a later entry
+ * replaces an earlier one. Every user can read every file. The same files give the same digest, whatever their owners
+ * and times. Not thread-safe.
  */
 public final class RootDirectory {
   public static final int PROGRAM = 0755;
@@ -34,7 +35,7 @@ public final class RootDirectory {
   private static final List<String> LINKED_TO_USR = List.of("bin", "sbin", "lib", "lib64");
   private static final int BUFFER_BYTES = 64 << 10;
 
-  /** What "setcap cap_net_bind_service=ep" writes: a struct vfs_cap_data of revision 2 with bit 10 permitted. */
+  /** The result of "setcap cap_net_bind_service=ep": a struct vfs_cap_data of revision 2 with bit 10 permitted. */
   private static final String NET_BIND_SERVICE = "\1\0\0\2" + "\0\4\0\0" + "\0".repeat(12);
 
   private interface Entry {

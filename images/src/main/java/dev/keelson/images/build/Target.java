@@ -22,7 +22,7 @@ public record Target(String architecture, Path root, String compiler, List<Strin
     return new Target("arm64", root, "aarch64-linux-gnu-gcc", List.of("qemu-aarch64", "-L", root.toString()));
   }
 
-  /** Where this machine has the file with this absolute path. */
+  /** Maps an absolute path of the target to a path on this machine. */
   public Path file(String path) {
     return root.resolve(path.substring(1));
   }
@@ -42,7 +42,7 @@ public record Target(String architecture, Path root, String compiler, List<Strin
     return Machine.run(words);
   }
 
-  /** As {@link Machine#libraries}, with the paths that the target knows them by. */
+  /** Like {@link Machine#libraries}, but returns paths inside the target. */
   public SortedSet<Path> libraries(Collection<Path> files) throws IOException {
     if (emulator.isEmpty()) {
       return Machine.libraries(files);
@@ -50,7 +50,7 @@ public record Target(String architecture, Path root, String compiler, List<Strin
     var loader = "/lib/ld-linux-aarch64.so.1";
     var libraries = new TreeSet<>(List.of(Path.of(loader)));
     for (var binary : files) {
-      // As ldd does. The loader would execute a static program instead of listing its libraries.
+      // Like ldd, skip a static program, which the loader would execute instead of listing its libraries.
       if (run(file(loader).toString(), "--verify", binary.toString()).status() != 1) {
         libraries.addAll(Machine.librariesIn(
             run("-E", "LD_TRACE_LOADED_OBJECTS=1", file(loader).toString(), binary.toString()).output()));

@@ -1,5 +1,6 @@
 /**
- * Builds images reproducibly from files of this machine. A builder belongs to one thread.
+ * Builds images reproducibly from files of this machine. Start at {@link dev.keelson.images.build.RootDirectory}.
+ * Everything runs on the caller's thread.
  *
  * <p>Must not know: archives, registries and particular images.
  */

@@ -6,8 +6,8 @@ import java.nio.file.Path;
 /**
  * A manifest, a configuration or a layer.
  *
- * @param sha256 of the content, in hexadecimal
- * @param file that has the content
+ * @param sha256 the hash of the content, in hexadecimal
+ * @param file the file that holds the content
  */
 public record Blob(String mediaType, String sha256, long size, Path file) {
   public static final String INDEX = "application/vnd.oci.image.index.v1+json";

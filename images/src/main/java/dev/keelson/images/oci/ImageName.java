@@ -50,7 +50,7 @@ public record ImageName(String registry, String repository, String tag) {
         : Optional.empty();
   }
 
-  /** For names that the program itself contains. */
+  /** Parses a name that is a constant of the program, and throws if it is invalid. */
   public static ImageName of(String text) {
     return parse(text).orElseThrow(() -> new IllegalArgumentException("invalid image name " + text));
   }

@@ -13,7 +13,6 @@ import java.security.DigestOutputStream;
 public final class Scratch implements AutoCloseable {
   private static final int BUFFER_BYTES = 128 << 10;
 
-  /** Writes the content of a blob. */
   public interface Content {
     void writeTo(OutputStream out) throws IOException;
   }
@@ -36,12 +35,12 @@ public final class Scratch implements AutoCloseable {
     return scratch;
   }
 
-  /** Runs a check before each block of a blob is written; it throws to end the work. */
+  /** Runs a check before each block of a blob is written. The check throws to abort the write. */
   public void beforeEachWrite(Runnable check) {
     beforeWrite = check;
   }
 
-  /** A place for a file that is not a blob. */
+  /** Returns a path for a temporary file that is not a blob. */
   public Path file(String name) {
     return directory.resolve(name);
   }

@@ -20,7 +20,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.zip.ZipFile;
 
-/** The store as a container image, with the paths and ports of etcd's official image. */
+/** Builds the store as a container image, with the paths and ports of etcd's official image. */
 final class EtcdImage {
   private static final String HOME = "/usr/local/lib/keelson";
   private static final List<String> PROGRAMS = List.of("etcd", "etcdctl", "etcdutl");
@@ -33,7 +33,7 @@ final class EtcdImage {
       + "|jffi|jnr-[a-z0-9]+|asm(-[a-z]+)?|dnsjava|commons-(codec|compress|io|lang3)"
       + ")-[0-9].*\\.jar");
 
-  /** The parts of a full JDK that a server does not use. Those for desktops would bring dozens of libraries along. */
+  /** The parts of a full JDK that a server does not use. The desktop libraries would pull in dozens of others. */
   private static final Pattern NOT_FOR_SERVERS = Pattern.compile("src\\.zip|ct\\.sym|classes_nocoops.*|lib("
       + "atk-wrapper|awt.*|fontmanager|freetype|javajpeg|jawt|jsound|lcms|mlib_image|splashscreen|j2pcsc|sctp)\\.so");
 
@@ -42,7 +42,7 @@ final class EtcdImage {
   private final Path javaHome;
   private final Scratch scratch;
 
-  /** The Java is the tree's own runtime, or a JDK. */
+  /** {@code javaHome} is the runtime inside the installed {@code tree}, or a JDK. */
   EtcdImage(Target target, Path tree, Path javaHome, Scratch scratch) throws IOException {
     if (!Files.isExecutable(javaHome.resolve("bin/java"))) {
       throw new UserError(javaHome + " has no bin/java: build the etcd image from the tree of a package");
@@ -93,7 +93,7 @@ final class EtcdImage {
     return root;
   }
 
-  /** A shell for the launchers, and the libraries that the binaries load. */
+  /** Builds the base layer: a shell for the launchers, and the libraries that the binaries load. */
   private Layer system(List<Path> binaries, boolean isDistributed) throws IOException {
     var busybox = target.program("busybox").orElseThrow(
         () -> new UserError("the etcd image needs a shell: install the package busybox-static"));

@@ -9,7 +9,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
 
-/** The step of packaging that writes the pause image into an installed tree, and the etcd image beside it. */
+/** A packaging step that writes the pause image into an installed tree, and the etcd image beside it. */
 public final class ProductImages {
   private ProductImages() {}
 

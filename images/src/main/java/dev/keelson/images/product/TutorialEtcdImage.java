@@ -14,13 +14,13 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Keelson's store in place of the image of etcd 3.3 that tutorials run, in which etcdctl uses the v2 API. */
+/** Builds a substitute for the etcd 3.3 image of tutorials from Keelson's store. Its etcdctl uses the v2 API. */
 public final class TutorialEtcdImage {
   public static final ImageName NAME = ImageName.of("quay.io/coreos/etcd:v3.3");
 
   private TutorialEtcdImage() {}
 
-  /** Builds it from an installed Keelson or a built checkout, and the Java that runs it. */
+  /** Builds the image from an installed Keelson or a built checkout, and the Java that runs it. */
   public static Image build(Path tree, Path javaHome, Scratch scratch) throws IOException {
     var tools = RootDirectory.debian();
     for (var name : List.of("curl", "jq")) {

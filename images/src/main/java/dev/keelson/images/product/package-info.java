@@ -1,5 +1,6 @@
 /**
- * The images that are built with the packages: pause and etcd; and the variant of etcd for tutorials.
+ * Builds the pause and etcd images for the packages, and the etcd image for tutorials, on the caller's thread. Start at
+ * {@link dev.keelson.images.product.ProductImages}.
  *
  * <p>Must not know: nodes and clusters.
  */

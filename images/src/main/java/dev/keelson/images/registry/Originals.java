@@ -3,9 +3,9 @@ package dev.keelson.images.registry;
 import dev.keelson.images.oci.ImageName;
 import java.util.Set;
 
-/** Which of the images that samples stand in for are of no use even when their registry is reachable. */
+/** Lists the real images that are unusable even if their registry is reachable, so that a sample replaces them. */
 final class Originals {
-  /** From the time of schema 1 manifests, which containerd 2 refuses. */
+  /** Images with schema 1 manifests, which containerd 2 refuses. */
   private static final Set<String> OBSOLETE = Set.of("nginx:1.7.9", "nginx:1.9.1", "vish/stress:latest");
   /** These names are only illustrations in a tutorial. */
   private static final Set<String> FICTIONAL = Set.of("atseashop/api", "atseashop/webfront");

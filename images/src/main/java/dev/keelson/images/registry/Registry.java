@@ -64,7 +64,7 @@ public final class Registry implements AutoCloseable {
   /**
    * Starts to serve two storages, which may change meanwhile and need not exist.
    *
-   * @param loaded has repositories named by {@link #loadedRepository}
+   * @param loaded the storage of loaded images, whose repositories are named by {@link #loadedRepository}
    * @param isReachable whether this machine can connect to a HOST:PORT
    */
   public static Registry start(InetSocketAddress address, Path loaded, Path samples, Predicate<String> isReachable)
@@ -76,7 +76,7 @@ public final class Registry implements AutoCloseable {
     return registry;
   }
 
-  /** Includes the registry, so that a loaded image hides no image of another one. */
+  /** Includes the registry's host, so that a loaded image does not hide the same name in another registry. */
   public static String loadedRepository(ImageName name) {
     return name.registry() + "/" + name.repository();
   }

@@ -23,8 +23,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Images in the directory layout of docker-registry's filesystem driver. Readers need no lock: a tag is written last,
- * so it always refers to a complete image. Callers pass only valid repositories and tags.
+ * Stores images in the directory layout of docker-registry's filesystem driver. Readers need no lock: a tag is written
+ * last, so it always refers to a complete image. Callers pass only valid repositories and tags.
  */
 public record RegistryStorage(Path directory) {
   private static final Pattern DIGEST = Pattern.compile("sha256:([0-9a-f]{64})");
@@ -35,7 +35,7 @@ public record RegistryStorage(Path directory) {
     void apply(Scratch scratch) throws IOException;
   }
 
-  /** Waits until no other process changes the storage. */
+  /** Applies a change under a file lock that excludes other processes. */
   public void change(Change change) throws IOException {
     try (var lock = FileChannel.open(Files.createDirectories(directory).resolve("lock"), CREATE, WRITE)) {
       lock.lock();
@@ -59,7 +59,7 @@ public record RegistryStorage(Path directory) {
     link(place.resolve("_manifests/tags/" + tag + "/current"), image.manifest());
   }
 
-  /** Takes no further space if both files are in one file system. */
+  /** Adds a blob as a hard link if possible, otherwise as a copy. */
   private static void addBlob(Path file, Path source) throws IOException {
     var part = Files.createDirectories(file.resolveSibling("")).resolve("." + file.getFileName() + ".part");
     Files.deleteIfExists(part);
@@ -109,7 +109,7 @@ public record RegistryStorage(Path directory) {
     }
   }
 
-  /** Empty also for an image with several platforms. */
+  /** Returns the image of a tag; empty if the tag is missing or refers to a multi-platform index. */
   public Optional<Image> image(String repository, String tag) throws IOException {
     var manifest = manifest(repository, tag);
     var document = manifest.isPresent() ? Json.read(manifest.get().file()) : Json.object();

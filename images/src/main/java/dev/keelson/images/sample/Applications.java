@@ -34,7 +34,7 @@ final class Applications {
   /**
    * A script and the image that runs it.
    *
-   * @param directory of its resources
+   * @param directory the directory of its resources
    * @param port 0 if it serves nothing
    * @param files further resources that it reads
    */
@@ -123,7 +123,7 @@ final class Applications {
         script.port() == 0 ? settings : settings.expose(script.port()));
   }
 
-  /** Redis, on the port of the database or message broker that the shop's manifest expects. */
+  /** Runs Redis on the port of the database or message broker that the shop's manifest expects. */
   private Sample store(List<ImageName> names, String original, int port) {
     return new Sample(names, List.of(busybox, redis, storeScript),
         new ImageSettings().entrypoint("store", original, Integer.toString(port)).expose(port));

@@ -37,8 +37,9 @@ final class BusyboxLayer {
 
   /**
    * The shell of Debian's static busybox prefers its built-in commands to the PATH, so it would never run the script
-   * /bin/wget. All commands therefore run from a copy of busybox in which "wget" has another name. So has "busybox",
-   * so that "busybox wget" still reaches the unchanged /bin/busybox. The new names keep the table sorted.
+   * /bin/wget. All commands therefore run from a copy of busybox in which "wget" has another name. The command
+   * "busybox" is renamed too, so that "busybox wget" still reaches the unchanged /bin/busybox. The new names keep the
+   * table sorted.
    */
   private static void hideBuiltInWget(RootDirectory root, Path busybox) throws IOException {
     var program = Files.readString(busybox, ISO_8859_1);

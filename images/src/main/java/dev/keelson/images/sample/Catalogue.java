@@ -135,7 +135,7 @@ final class Catalogue {
     return requireNonNull(programs.get(program), program);
   }
 
-  /** The given tags, and latest. */
+  /** Returns the name with each of the space-separated tags, and with {@code latest}. */
   static List<ImageName> tags(String name, String tags) {
     return Stream.of(("latest " + tags).strip().split(" ", -1)).map(tag -> ImageName.of(name + ":" + tag)).toList();
   }

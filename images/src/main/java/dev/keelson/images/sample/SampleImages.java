@@ -26,7 +26,7 @@ import java.util.function.Predicate;
 
 /** Builds the sample images whose programs this machine has, in the storage of a registry. */
 public final class SampleImages {
-  /** Has the fingerprint of the last complete build. */
+  /** The file that holds the fingerprint of the last complete build. */
   private static final String MADE = "made";
 
   private final SortedMap<String, Path> programs;
@@ -38,7 +38,7 @@ public final class SampleImages {
   }
 
   /**
-   * Builds them, unless neither their programs nor their definitions have changed.
+   * Builds the images, unless neither their programs nor their definitions have changed.
    *
    * @return the Debian packages that the remaining images need
    */
@@ -62,12 +62,12 @@ public final class SampleImages {
     return ofThisMachine().packagesLacking(Catalogue.PACKAGES.keySet());
   }
 
-  /** Builds one image. It is empty if no sample has this name. */
+  /** Builds one image; empty if no sample has this name. */
   public static Optional<Image> build(ImageName name, Scratch scratch) throws IOException {
     return ofThisMachine().image(name, scratch);
   }
 
-  /** Writes those samples again that images with these names had replaced. */
+  /** Rebuilds the samples that the removed images had replaced. */
   public static void restore(Path directory, Collection<ImageName> removed) throws IOException {
     var storage = new RegistryStorage(directory);
     storage.change(scratch -> ofThisMachine().put(storage, scratch, sample -> removed.stream()

@@ -1,5 +1,6 @@
 /**
- * Sample images made of Debian's programs and our own scripts, under the names that tutorials use.
+ * Builds sample images from Debian's programs and Keelson's scripts, under the names that tutorials use. Start at
+ * {@link dev.keelson.images.sample.SampleImages}. Everything runs on the caller's thread.
  *
  * <p>Must not know: nodes and clusters.
  */
