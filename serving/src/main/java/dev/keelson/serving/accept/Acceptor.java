@@ -26,7 +26,7 @@ public final class Acceptor {
   private final Semaphore permits;
   private final Service service;
 
-  /** What is done for a client. */
+  /** Serves one client, on the connection's thread. */
   @FunctionalInterface
   public interface Service {
     /** The connection is closed afterwards. */
@@ -60,7 +60,7 @@ public final class Acceptor {
     return Next.done();
   }
 
-  /** Begins, on a worker of this name, which must be a constant. */
+  /** Starts accepting on a worker with this name, which must be a constant. */
   public void start(String name) {
     Workers.SYSTEM.named(name).start(this::acceptNext);
   }
@@ -88,7 +88,7 @@ public final class Acceptor {
       Threads.start("connection", () -> serve(client));
       return Next.now();
     } catch (IOException failed) {
-      permits.release(); // the socket is closed, or one client was gone before it was taken
+      permits.release(); // the socket is closed, or a client disconnected before it was accepted
       if (serverSocket.isClosed()) {
         return Next.done();
       }

@@ -1,7 +1,7 @@
 /**
  * Accepts connections for small servers.
  *
- * <p>Enter at {@link dev.keelson.serving.accept.Acceptor}. Its only state is the number of clients being served.
+ * <p>Start at {@link dev.keelson.serving.accept.Acceptor}. A worker accepts, and each connection has a virtual thread.
  *
  * <p>Must not know: the protocol.
  */

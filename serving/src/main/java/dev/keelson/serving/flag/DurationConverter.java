@@ -32,7 +32,7 @@ public class DurationConverter implements ITypeConverter<Duration> {
         .orElseThrow(() -> new TypeConversionException(GoQuote.quote(text) + " is not valid: " + remedy));
   }
 
-  /** For a period that zero turns off. */
+  /** Converts a period of at least one second, or zero for "off". */
   public static final class Period extends DurationConverter {
     public Period() {
       super(period -> period.isZero() || period.toSeconds() >= 1,

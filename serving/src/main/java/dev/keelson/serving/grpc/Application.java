@@ -10,10 +10,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * The service that handles a call: its listener is notified in the call's context, and what it throws ends the call.
- * Event loop only.
- */
+/** Invokes a service's listener in the call's context, on the event loop. An exception aborts the call. */
 final class Application<Q> {
   private static final Logger LOG = LoggerFactory.getLogger(Application.class);
 

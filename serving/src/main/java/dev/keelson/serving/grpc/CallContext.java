@@ -10,7 +10,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** What the application sees of a call besides its messages: the deadline that the client requested, and the client. */
+/** Builds the context of a call, which carries its deadline, and the attributes that identify its client. */
 public final class CallContext {
   /** Set for calls over TCP without TLS. */
   public static final Attributes.Key<AcceptedSocket> PLAIN_SOCKET = Attributes.Key.create("plain socket");
@@ -37,7 +37,7 @@ public final class CallContext {
     return attributes.build();
   }
 
-  /** For an HTTP request that stands for a call. Its certificate names no user, as in etcd. */
+  /** Returns the attributes of a call that arrived as an HTTP request. As in etcd, its certificate names no user. */
   public static Attributes attributes(HttpCall call) {
     if (call.scheme().equals("https")) {
       return Attributes.EMPTY;

@@ -3,7 +3,7 @@ package dev.keelson.serving.grpc;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 
-/** Is notified of every call. Called on event loops; must be cheap. */
+/** Records the metrics of calls. Event loops and other threads call it, so it must be thread-safe and cheap. */
 public interface CallMetrics {
   CallMetrics NONE = new CallMetrics() {};
 

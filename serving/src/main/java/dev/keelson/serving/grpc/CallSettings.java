@@ -5,8 +5,8 @@ import java.util.concurrent.Executor;
 /**
  * Settings that all calls share.
  *
- * @param messageBytesMax the largest message taken in
- * @param outboxBytesMax what a call may have waiting before {@code isReady} turns false
- * @param readers where chunked messages are made
+ * @param messageBytesMax the size of the largest accepted request
+ * @param outboxBytesMax the unsent bytes of a call at which {@code isReady} turns false
+ * @param readers the executor that produces the chunks of large responses
  */
 public record CallSettings(int messageBytesMax, int outboxBytesMax, CallMetrics metrics, Executor readers) {}

@@ -4,9 +4,8 @@ import io.netty.channel.EventLoop;
 import java.util.concurrent.RejectedExecutionException;
 
 /**
- * Runs the tasks of a call on its event loop, in the given order. Callers come one after another, as {@link
- * io.grpc.ServerCall} requires, so plain counters are enough: that rule orders accesses to the caller's counter, and
- * the other one belongs to the loop.
+ * Runs the tasks of a call on its event loop, in order. The counters need no lock: {@link io.grpc.ServerCall} requires
+ * its callers to synchronize, which protects {@code posted}, and only the loop uses {@code ran}.
  */
 final class CallTasks {
   private final EventLoop loop;
@@ -17,7 +16,7 @@ final class CallTasks {
     this.loop = loop;
   }
 
-  /** As a task of the loop, in no order with what {@link #run} is given. Any thread. */
+  /** Posts a task to the loop, unordered with respect to {@link #run}. Thread-safe. */
   void runApart(Runnable step) {
     try {
       loop.execute(step);
@@ -26,7 +25,7 @@ final class CallTasks {
     }
   }
 
-  /** At once when that does not overtake anything, else as a task of the loop. */
+  /** Runs a task at once if the caller is the loop and no earlier task is pending; otherwise posts it. */
   void run(Runnable step) {
     if (loop.inEventLoop() && posted == ran) {
       step.run();

@@ -21,21 +21,21 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One call: connects grpc-java's {@link io.grpc.ServerCall} to an HTTP/2 stream.
+ * Connects grpc-java's {@link io.grpc.ServerCall} to an HTTP/2 stream.
  *
- * <p>The event loop owns all state, except what a call with one reply collects until {@link #close}, which belongs to
- * the responding thread. The listener is called on the loop.
+ * <p>The event loop owns all state, except the headers and message of a unary response, which the responding thread
+ * owns until {@link #close}. The listener is called on the loop.
  */
 final class GrpcCall<Q, R> extends ServerCall<Q, R> implements StreamReader {
   private static final Logger LOG = LoggerFactory.getLogger(GrpcCall.class);
 
-  /** How far the call has come; it only moves down this list. */
+  /** The stages of a call, in order. A call never returns to an earlier one. */
   private enum Stage {
     /** The application may send. */
     OPEN,
-    /** The application has closed; messages before the end are still being made. */
+    /** The application has closed the call, but earlier messages are still being produced. */
     ENDING,
-    /** The end has been given to the connection. */
+    /** The trailers have been written to the connection. */
     TRAILED,
     /** The listener has been notified of the result. */
     OVER
@@ -110,7 +110,7 @@ final class GrpcCall<Q, R> extends ServerCall<Q, R> implements StreamReader {
     }
   }
 
-  /** What is not acceptable ends the call. */
+  /** Runs a step, and aborts the call if the step throws a status. */
   private void guarded(Runnable step) {
     try {
       step.run();
@@ -228,7 +228,7 @@ final class GrpcCall<Q, R> extends ServerCall<Q, R> implements StreamReader {
     });
   }
 
-  /** Ends the call against the application's will. */
+  /** Cancels the call from the transport's side, and sends the status if the stream is between messages. */
   private void abort(Status why) {
     if (stage == Stage.TRAILED || stage == Stage.OVER) {
       return;

@@ -13,7 +13,7 @@ import io.netty.util.AsciiString;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Opens a call for each stream that names a known method, and rejects others. */
+/** Opens a call for each stream that names a known method, and rejects others. Immutable; event loops call it. */
 public final class GrpcRouter implements StreamRouter {
   private static final Metadata.Key<String> ACCEPT_ENCODING =
       Metadata.Key.of(Headers.ACCEPT_ENCODING.toString(), Metadata.ASCII_STRING_MARSHALLER);
@@ -26,7 +26,7 @@ public final class GrpcRouter implements StreamRouter {
     this.settings = settings;
   }
 
-  /** Whether a request with this content type is gRPC: application/grpc, or that and a + or ; ("gRPC over HTTP2"). */
+  /** Whether the content type is application/grpc, optionally followed by + or ; ("gRPC over HTTP2"). */
   public static boolean isGrpc(@Nullable CharSequence contentType) {
     String type = "application/grpc";
     if (contentType == null || !AsciiString.regionMatches(contentType, true, 0, type, 0, type.length())) {

@@ -20,7 +20,7 @@ final class Headers {
   private static final AsciiString MESSAGE = AsciiString.cached("grpc-message");
   private static final AsciiString OK = AsciiString.cached("200");
 
-  /** Of the transport, not of the call. */
+  /** The headers that belong to the transport, and are not passed on as metadata. */
   private static final Set<String> TRANSPORT =
       Set.of("content-type", "te", "grpc-timeout", "grpc-encoding", "grpc-accept-encoding");
 
@@ -62,7 +62,7 @@ final class Headers {
     return plain ? PLAIN_TRAILERS : addStatus(status, addAll(metadata, new DefaultHttp2Headers(false)));
   }
 
-  /** The whole answer in one frame. */
+  /** Returns a Trailers-Only response, which is a single frame. */
   static Http2Headers trailersOnly(Status status, Metadata metadata) {
     return addStatus(status, addAll(metadata, responseStart()));
   }

@@ -23,11 +23,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A call of a service in this process without a connection: for servers that speak another protocol than gRPC, and for
- * services that use other services.
+ * A gRPC call within this process, used by gateways for other protocols and by services that call other services.
  *
- * <p>The service gets the requests and the end in order, one at a time, on the thread that sends them. Fields without a
- * lock of their own are only used in {@link #events}.
+ * <p>Thread-safe. The service receives its events in order, one at a time, on a thread that sends them. Only tasks of
+ * {@link #events} use the fields that are not thread-safe themselves.
  */
 public final class InProcessCall<Q, R> extends ServerCall<Q, R> {
   private static final Logger LOG = LoggerFactory.getLogger(InProcessCall.class);
@@ -35,15 +34,12 @@ public final class InProcessCall<Q, R> extends ServerCall<Q, R> {
   /** Unread response bytes above which the service must wait; the same as on a network stream. */
   private static final int UNTAKEN_BYTES_MAX = 1 << 20;
 
-  /** The caller. Notified of one thing after the other, on the service's threads; must not block. */
+  /** Receives the responses and the status, one at a time, on the service's threads. Must not block. */
   public interface Caller {
-    /**
-     * A response. The caller must close it if it is {@link WireMessage.Chunked}, and call {@link #taken} when it can
-     * receive more.
-     */
+    /** Receives a response. Close it if it is {@link WireMessage.Chunked}, and call {@link #taken} to get more. */
     void answer(InProcessCall<?, ?> from, WireMessage answer);
 
-    /** The final status of the call. */
+    /** Receives the final status of the call. */
     void ended(Status status);
   }
 
@@ -58,7 +54,7 @@ public final class InProcessCall<Q, R> extends ServerCall<Q, R> {
   private final AtomicLong untaken = new AtomicLong();
   private final AtomicBoolean over = new AtomicBoolean();
 
-  /** True when the call has ended, false when it took too long. */
+  /** Completes with true when the call ends, or with false at its deadline. */
   private final CompletableFuture<Boolean> inTime = new CompletableFuture<>();
 
   private @Nullable Listener<Q> listener;
@@ -87,7 +83,6 @@ public final class InProcessCall<Q, R> extends ServerCall<Q, R> {
 
   // ---- from the caller, on any thread
 
-  /** Sends a request. */
   public void send(Q request) {
     events.execute(() -> {
       requests.add(request);
@@ -95,7 +90,7 @@ public final class InProcessCall<Q, R> extends ServerCall<Q, R> {
     });
   }
 
-  /** Runs a task when the service has taken all requests so far: the time to send more, if they are not to pile up. */
+  /** Runs a task when the service has consumed all requests so far. Callers use it for flow control. */
   public void whenTaken(Runnable task) {
     events.execute(() -> {
       whenTaken = task;
@@ -103,7 +98,7 @@ public final class InProcessCall<Q, R> extends ServerCall<Q, R> {
     });
   }
 
-  /** As {@link #send}, for callers that only have the method's name. */
+  /** Like {@link #send}, for callers that do not know the request type statically. */
   public void sendObject(Object request) {
     send(InProcessCalls.cast(method, request));
   }
@@ -116,14 +111,13 @@ public final class InProcessCall<Q, R> extends ServerCall<Q, R> {
     });
   }
 
-  /** Cancels the call. */
   public void cancel() {
     if (end(Status.CANCELLED)) {
       notifyListener(Listener::onCancel);
     }
   }
 
-  /** Ends the call with DEADLINE_EXCEEDED unless it ends before. At most once, before the first request. */
+  /** Ends the call with DEADLINE_EXCEEDED unless it ends before. Call it at most once, before sending. */
   public void limit(long nanosMax) {
     var _ = inTime.completeOnTimeout(false, nanosMax, TimeUnit.NANOSECONDS).thenAccept(kept -> {
       if (!kept && end(Timeout.PASSED)) {
@@ -138,7 +132,7 @@ public final class InProcessCall<Q, R> extends ServerCall<Q, R> {
     var _ = inTime.thenRun(task);
   }
 
-  /** Whether it had not ended before. */
+  /** Ends the call, and returns false if it had already ended. */
   private boolean end(Status status) {
     if (!over.compareAndSet(false, true)) {
       return false;
@@ -148,7 +142,7 @@ public final class InProcessCall<Q, R> extends ServerCall<Q, R> {
     return true;
   }
 
-  /** The client has read this many bytes of responses: a waiting service continues. */
+  /** Reports that the client has read this many response bytes, which may make the call ready again. */
   public void taken(long bytes) {
     long before = untaken.getAndAdd(-bytes);
     if (before >= UNTAKEN_BYTES_MAX && before - bytes < UNTAKEN_BYTES_MAX) {
@@ -201,7 +195,7 @@ public final class InProcessCall<Q, R> extends ServerCall<Q, R> {
     });
   }
 
-  /** Callers have no use for them. */
+  /** Drops the headers, because no caller needs them. */
   @Override
   public void sendHeaders(Metadata headers) {}
 

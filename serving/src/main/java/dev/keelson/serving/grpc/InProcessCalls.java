@@ -18,20 +18,22 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** Calls the services of this process without a connection. Immutable; any thread. */
+/** Calls the services of this process without a connection. Immutable. */
 public final class InProcessCalls {
   private final Services services;
   private final CallMetrics metrics;
   private final LongSupplier nanos;
 
-  /** @param nanos a clock that never jumps, for measuring */
+  /**
+   * @param nanos a monotonic clock for the metrics
+   */
   public InProcessCalls(List<ServerServiceDefinition> services, CallMetrics metrics, LongSupplier nanos) {
     this.services = new Services(services);
     this.metrics = metrics;
     this.nanos = nanos;
   }
 
-  /** For services that call other services, whose clients' calls are already counted in the metrics. */
+  /** Creates an instance without metrics, for services whose own clients' calls are already counted. */
   public static InProcessCalls uncounted(List<ServerServiceDefinition> services) {
     return new InProcessCalls(services, CallMetrics.NONE, () -> 0);
   }
@@ -49,7 +51,7 @@ public final class InProcessCalls {
     return call;
   }
 
-  /** Begins a call of which only the client's side of the method is known. */
+  /** Begins a call, given only the method's descriptor. */
   public InProcessCall<?, ?> start(
       MethodDescriptor<?, ?> method, Metadata headers, Attributes attributes, InProcessCall.Caller caller) {
     var definition = services.method('/' + method.getFullMethodName());
@@ -86,7 +88,7 @@ public final class InProcessCalls {
     return answer;
   }
 
-  /** All of a message, which is closed then. May block on disk when it is {@link WireMessage.Chunked}. */
+  /** Reads a whole message and closes it. May block on disk if it is {@link WireMessage.Chunked}. */
   public static byte[] bytes(WireMessage message) {
     ByteBuf all = Unpooled.buffer((int) message.wireSize());
     switch (message) {

@@ -22,11 +22,11 @@ final class Outbox {
     }
   }
 
-  /** True if the client can receive more now, but could not before. */
+  /** Subtracts sent bytes, and returns whether the call has just become writable. */
   boolean sent(long bytes) {
     long before = waiting.getAndAdd(-bytes);
     if (before < 0) {
-      return false; // its share was given back when it was shut
+      return false; // shut() has already returned its bytes to the budget
     }
     budget.outbox(-bytes);
     boolean crossed = before >= bytesMax && before - bytes < bytesMax;
@@ -38,7 +38,7 @@ final class Outbox {
     return now >= 0 && now < bytesMax && budget.isWritable(now);
   }
 
-  /** The client has disconnected: everything added from now on is discarded. Called once. */
+  /** Marks the client as disconnected, so that later bytes are not counted. Call it once. */
   void shut() {
     budget.outbox(-waiting.getAndAdd(SHUT));
   }

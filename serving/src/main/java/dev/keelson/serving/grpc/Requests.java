@@ -11,18 +11,17 @@ import io.netty.buffer.ByteBuf;
 import io.netty.handler.codec.http2.Http2Headers;
 
 /**
- * The request side of a call: parses messages, delivers as many as were requested, then the end. Event loop only.
- * Invalid messages throw a status.
+ * Parses the requests of a call, and delivers as many as the service has requested, then the half-close. Invalid
+ * messages throw a status. Only the connection's event loop uses it.
  */
 final class Requests<Q> {
-  /** Receives the requests. */
   interface Listener<Q> {
     void request(Q request);
 
-    /** The client has ended its half, and everything in it has been taken. */
+    /** Reports that the client has half-closed the stream and all requests have been delivered. */
     void noMore();
 
-    /** There is memory for a request that waits: {@link Requests#resume} is due. Any thread. */
+    /** Reports, on any thread, that a waiting request has its memory. Call {@link Requests#resume} then. */
     void admitted();
   }
 
@@ -46,12 +45,12 @@ final class Requests<Q> {
     this.listener = listener;
   }
 
-  /** Nothing has come yet. */
+  /** Starts reading. Call it before any data arrives. */
   void open(Http2Headers headers) {
     reader.open(headers);
   }
 
-  /** Ends the call when it waits since before that time: for the rest of a message, or where one must come for it. */
+  /** Fails the call if it has waited too long for the rest of a message, or for a required first message. */
   void hurry(long beforeNanos, boolean scarce) {
     reader.hurry(beforeNanos, scarce || method.getType().clientSendsOneMessage(), scarce);
   }
@@ -67,18 +66,18 @@ final class Requests<Q> {
     notifyEnd();
   }
 
-  /** Goes on with what has waited for memory. */
+  /** Continues with the message that has waited for memory. */
   void resume() {
     reader.resume();
     notifyEnd();
   }
 
-  /** Whether the client has ended its half. */
+  /** Whether the client has half-closed the stream. */
   boolean ended() {
     return ended;
   }
 
-  /** Nothing more is wanted, ever. */
+  /** Discards all further requests. */
   void stop() {
     stopped = true;
     reader.stop();

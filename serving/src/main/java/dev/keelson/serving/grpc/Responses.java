@@ -12,9 +12,8 @@ import io.netty.channel.ChannelFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The response side of a call: writes headers, messages and the end. Event loop only, except for the queries that any
- * thread may use and {@link #encode}. What a call with one reply collects belongs to the responding thread until the
- * call is closed.
+ * Writes the headers, messages and trailers of a call. Only the connection's event loop uses it, except where a method
+ * is marked thread-safe. The responding thread owns a unary response until the call is closed.
  */
 final class Responses<R> {
   private final Stream stream;
@@ -35,29 +34,29 @@ final class Responses<R> {
     this.writer = new MessageWriter(stream, settings.readers(), listener);
   }
 
-  /** Whether more may be sent. Any thread. */
+  /** Whether more may be sent. Thread-safe. */
   boolean isWritable() {
     return outbox.isWritable();
   }
 
-  /** Whether responses are discarded. Any thread. */
+  /** Whether responses are discarded. Thread-safe. */
   boolean isStopped() {
     return outbox.isShut();
   }
 
-  /** That many bytes have been sent; true if the client can receive more now, but could not before. */
+  /** Subtracts sent bytes, and returns whether the call has just become writable. */
   boolean sent(long bytes) {
     return outbox.sent(bytes);
   }
 
-  /** From now on the message counts as waiting. Any thread. */
+  /** Encodes a message and counts it as unsent. Thread-safe. */
   WireMessage encode(R message) {
     var encoded = EncodedMessage.of(message, method);
     outbox.add(encoded.wireSize() + GrpcLimits.PREFIX_BYTES);
     return encoded;
   }
 
-  /** Keeps the headers of a single reply, so that all of it takes one trip to the loop. */
+  /** Keeps the headers of a unary response, so that the whole response needs one task on the loop. */
   void keep(Metadata headers) {
     replyHeaders = headers;
   }
@@ -73,7 +72,7 @@ final class Responses<R> {
     }
   }
 
-  /** A message of a stream. Throws a status when no client could take it. */
+  /** Writes a message of a streaming response. Throws a status if it is too large for any client. */
   void writeStreamed(WireMessage message) {
     write(message);
     writer.flushSoon();
@@ -90,7 +89,7 @@ final class Responses<R> {
     writer.write(message);
   }
 
-  /** Writes what was kept. A refusal has no message, even when one was given before. */
+  /** Writes the unary response, or discards it if the status is an error. */
   void writeReply(Status status) {
     var kept = reply;
     if (kept != null && status.isOk()) {
@@ -132,13 +131,13 @@ final class Responses<R> {
     return writer.midMessage();
   }
 
-  /** The client is gone, or has to be. */
+  /** Discards all unsent and further messages. */
   void stop() {
     outbox.shut();
     writer.stop();
   }
 
-  /** What was answered does not wait for the client any more. */
+  /** Returns the bytes of the unary response to the connection's budget. */
   void over() {
     stream.budget().answerRead(countedBytes);
   }

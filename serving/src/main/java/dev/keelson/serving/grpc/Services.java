@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the method for a path. Immutable; any thread. */
+/** Finds the method for a path. Immutable. */
 final class Services {
   private final Map<String, ServerMethodDefinition<?, ?>> methods = new HashMap<>();
   private final Set<String> names = new HashSet<>();

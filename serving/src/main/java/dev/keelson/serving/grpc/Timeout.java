@@ -4,7 +4,7 @@ import io.grpc.Status;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 
-/** The value of {@code grpc-timeout}: up to eight digits and a unit. */
+/** Parses the value of {@code grpc-timeout}: up to eight digits and a unit. */
 public final class Timeout {
   /** The status after a timeout, with the text of Go's contexts. */
   static final Status PASSED = Status.DEADLINE_EXCEEDED.withDescription("context deadline exceeded");
@@ -13,7 +13,7 @@ public final class Timeout {
 
   private Timeout() {}
 
-  /** Empty when the text is not a timeout. */
+  /** Parses a timeout; empty if the text is malformed. */
   public static OptionalLong nanos(CharSequence text) {
     int digits = text.length() - 1;
     if (digits < 1 || digits > DIGITS_MAX) {

@@ -1,8 +1,8 @@
 /**
- * gRPC on top of the HTTP server: calls, deadlines, flow control; also calls without a connection.
+ * Implements gRPC calls, deadlines and flow control on top of the HTTP server, and calls within the process.
  *
- * <p>Enter at {@link dev.keelson.serving.grpc.GrpcRouter}, or within the process at {@link
- * dev.keelson.serving.grpc.InProcessCalls}. A call is owned by its connection's event loop.
+ * <p>Start at {@link dev.keelson.serving.grpc.GrpcRouter}, or within the process at
+ * {@link dev.keelson.serving.grpc.InProcessCalls}. A call is owned by its connection's event loop.
  *
  * <p>Must not know: etcd, the store.
  */

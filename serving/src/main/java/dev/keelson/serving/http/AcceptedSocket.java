@@ -12,7 +12,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** The server's socket of a TCP connection. Remembers whether its client is an administrator. Any thread. */
+/** The server's socket of a TCP connection. Remembers whether its client is an administrator. Thread-safe. */
 public final class AcceptedSocket {
   private static final AttributeKey<AcceptedSocket> KEY = AttributeKey.valueOf(AcceptedSocket.class, "socket");
   private static final int TCP_CLOSE = 7;
@@ -28,7 +28,7 @@ public final class AcceptedSocket {
     this.connection = connection;
   }
 
-  /** Empty unless it is a TCP connection. On the channel's event loop. */
+  /** Returns the socket of a TCP channel, and empty for other channels. Call it on the channel's event loop. */
   public static Optional<AcceptedSocket> of(Channel channel) {
     var known = channel.attr(KEY);
     if (known.get() == null && channel instanceof SocketChannel tcp) {

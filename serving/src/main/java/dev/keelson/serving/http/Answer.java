@@ -21,12 +21,12 @@ public final class Answer {
     this.counted = counted;
   }
 
-  /** One that does not say how long it is. */
+  /** Creates a response that is sent without a Content-Length. */
   static Answer uncounted(int status, List<Header> headers, byte[] body) {
     return new Answer(status, headers, body, false);
   }
 
-  /** An error of the server itself, with the text of Go's server. */
+  /** Creates an error response of the server itself, with the text of Go's server. */
   public static Answer refusal(int status, String text) {
     var body = (status + " " + text).getBytes(StandardCharsets.UTF_8);
     return new Answer(status, List.of(new Header("Content-Type", "text/plain; charset=utf-8")), body);
@@ -36,7 +36,7 @@ public final class Answer {
     return status;
   }
 
-  /** Without content-length. */
+  /** Returns the headers, without Content-Length. */
   public List<Header> headers() {
     return headers;
   }
@@ -45,7 +45,7 @@ public final class Answer {
     return counted;
   }
 
-  /** For reading only. */
+  /** Returns the body. Do not modify the array. */
   public byte[] body() {
     return body;
   }

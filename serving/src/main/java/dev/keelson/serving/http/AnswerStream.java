@@ -1,21 +1,20 @@
 package dev.keelson.serving.http;
 
-/** A response that is sent piece by piece, each as soon as it is written. Any thread. */
+/** A response that is sent piece by piece, each as soon as it is written. Thread-safe. */
 public interface AnswerStream {
   /**
-   * Sends a piece, which it takes over. Without effect when the client has left or the answer has ended.
+   * Sends a piece, and takes ownership of the array. Does nothing after a disconnect or the end of the response.
    *
-   * @param sent runs on the event loop when the piece has gone to the socket: the time to write the next one, if a slow
-   *     client is not to fill the memory
+   * @param sent runs on the event loop when the piece has been written to the socket. Wait for it before the next
+   *     write, so that a slow client does not fill the memory.
    */
   void write(byte[] piece, Runnable sent);
 
-  /** The answer is complete. */
   void end();
 
-  /** Breaks the answer off, so that the client sees that it is not whole. */
+  /** Aborts the response, so that the client sees that it is incomplete. */
   void breakOff();
 
-  /** Runs {@code disconnected} on the event loop when the client leaves before the end; at once when it has left. */
+  /** Runs {@code disconnected} on the event loop if the client disconnects before the end, or already has. */
   void onDisconnect(Runnable disconnected);
 }

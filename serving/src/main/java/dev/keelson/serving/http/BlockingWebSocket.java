@@ -41,13 +41,12 @@ public final class BlockingWebSocket implements AutoCloseable {
     this.input = new DataInputStream(tunnel.input());
   }
 
-  /** Whether the client asks for a WebSocket. */
   public static boolean isRequested(HttpCall call) {
     return call.header("upgrade").filter("websocket"::equalsIgnoreCase).isPresent()
         && call.header(Handshake.KEY).isPresent();
   }
 
-  /** Accepts the client's request; the answer also has {@code headers}. */
+  /** Accepts the client's request; the response also has {@code headers}. */
   public static BlockingWebSocket accept(HttpCall call, List<Header> headers) {
     return new BlockingWebSocket(
         call.upgrade(Handshake.headers(call.header(Handshake.KEY).orElseThrow(), headers)));

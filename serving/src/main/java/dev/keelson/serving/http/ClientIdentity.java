@@ -15,14 +15,14 @@ import javax.net.ssl.SSLSession;
  * The address and certificates of a client.
  *
  * @param address loopback for clients of a unix socket, which have none
- * @param certificates as the client showed them, its own first; empty without TLS and when it has shown none
+ * @param certificates the client's chain, leaf first; empty without TLS or if it sent none
  * @param socket empty without a TCP connection
  */
 public record ClientIdentity(
     InetSocketAddress address, boolean secure, List<X509Certificate> certificates, Optional<AcceptedSocket> socket) {
   private static final InetSocketAddress HERE = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
 
-  /** To be called when the first bytes of a request are here: then the handshake is over. */
+  /** Call this after the first bytes of a request have arrived, when the TLS handshake is complete. */
   public static ClientIdentity of(Channel channel) {
     var address = channel.remoteAddress() instanceof InetSocketAddress tcp ? tcp : HERE;
     var tls = channel.pipeline().get(SslHandler.class);

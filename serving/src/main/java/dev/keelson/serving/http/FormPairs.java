@@ -17,7 +17,7 @@ public record FormPairs(List<Pair> pairs, Optional<String> fault) {
     pairs = List.copyOf(pairs);
   }
 
-  /** Takes octets. */
+  /** Parses a string that has one character for each byte. */
   public static FormPairs parse(String text) {
     return new Parser().parse(text);
   }

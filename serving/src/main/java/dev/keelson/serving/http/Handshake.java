@@ -20,7 +20,7 @@ public final class Handshake {
         && VERSION.equals(headers.first("sec-websocket-version"));
   }
 
-  /** The head of the answer, with {@code more} headers. */
+  /** Returns the 101 response, with {@code more} headers. */
   static Answer answer(RequestHeaders headers, List<Header> more) {
     return new Answer(101, headers(String.valueOf(headers.first(KEY)), more), new byte[0]);
   }

@@ -21,7 +21,6 @@ public final class Header {
     this.line = AnswerHead.line(name, value);
   }
 
-  /** Whether the text is a valid header name. */
   public static boolean isName(String text) {
     return AnswerHead.isName(text);
   }
@@ -39,7 +38,7 @@ public final class Header {
     return line;
   }
 
-  /** In the map's order. */
+  /** Converts a map to headers, in its iteration order. */
   public static List<Header> all(Map<String, String> headers) {
     var all = new ArrayList<Header>(headers.size());
     headers.forEach((name, value) -> all.add(new Header(name, value)));

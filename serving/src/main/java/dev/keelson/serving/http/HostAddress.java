@@ -12,7 +12,7 @@ import java.util.Optional;
 public final class HostAddress {
   /** A documentation address (RFC 5737), which is routed like any remote one. Nothing is sent there. */
   public static final InetAddress REMOTE_IPV4 = InetAddress.ofLiteral("198.51.100.1");
-  /** Likewise (RFC 3849), but outside the prefixes that examples and test networks use. */
+  /** An IPv6 documentation address (RFC 3849), outside the prefixes that examples and test networks use. */
   public static final InetAddress REMOTE_IPV6 = InetAddress.ofLiteral("2001:db8:ffff:fffe::1");
   private static final int DISCARD_PORT = 9;
 

@@ -26,13 +26,13 @@ public interface HttpCall {
   /** The query as the client sent it, without the question mark. */
   String rawQuery();
 
-  /** The first of that name. */
+  /** Returns the first value of a header. */
   Optional<String> header(String name);
 
-  /** All of that name, in order. */
+  /** Returns all values of a header, in order. */
   List<String> headers(String name);
 
-  /** Of all headers, each once, in no promised case. */
+  /** Returns the distinct header names, in any case. */
   Collection<String> headerNames();
 
   /** The whole body; its size is limited by the server. */
@@ -43,10 +43,10 @@ public interface HttpCall {
 
   InetSocketAddress remoteAddress();
 
-  /** Empty without a TCP connection. */
+  /** Returns the socket; empty without a TCP connection. */
   Optional<AcceptedSocket> socket();
 
-  /** {@code http} or {@code https}: what the connection is, whatever the request says. */
+  /** Returns {@code https} if the connection uses TLS, otherwise {@code http}, whatever the request claims. */
   String scheme();
 
   /**
@@ -56,28 +56,22 @@ public interface HttpCall {
   List<X509Certificate> clientCertificates();
 
   /**
-   * Answers with all there is to say.
+   * Sends a complete response.
    *
    * @param contentType no header when empty
    */
   void respond(int status, String contentType, byte[] body, List<Header> headers);
 
-  /**
-   * As {@link #respond}, for a body that was not counted before it began: a client of HTTP/1.1 gets it in chunks, as if
-   * it had come by {@link #begin}.
-   */
+  /** Like {@link #respond}, but without a Content-Length, so an HTTP/1.1 client gets a chunked body. */
   default void respondUncounted(int status, String contentType, byte[] body, List<Header> headers) {
     var stream = beginFinite(status, contentType, headers);
     stream.write(body, stream::end);
   }
 
-  /**
-   * Answers with a body that follows piece by piece; status and headers leave at once. A server that shuts down breaks
-   * it off, because it may never end.
-   */
+  /** Begins a response that may never end, and sends its head at once. A server that shuts down aborts it. */
   AnswerStream begin(int status, String contentType, List<Header> headers);
 
-  /** As {@link #begin}, for a body that ends by itself, such as a list. A server that shuts down waits for it. */
+  /** Like {@link #begin}, for a body that ends by itself, such as a list. A server that shuts down waits for it. */
   default AnswerStream beginFinite(int status, String contentType, List<Header> headers) {
     return begin(status, contentType, headers);
   }
@@ -88,10 +82,7 @@ public interface HttpCall {
    */
   default void onDisconnect(Runnable disconnected) {}
 
-  /**
-   * The client is authenticated, so its connection is kept when others are closed for lack of resources. May be called
-   * repeatedly, from any thread.
-   */
+  /** Marks the client as authenticated, which keeps its connection open under overload. Thread-safe and idempotent. */
   default void authenticated() {}
 
   /** Whether {@link #upgrade} can be called: connections of HTTP/1.1 only. */
@@ -99,7 +90,7 @@ public interface HttpCall {
     return false;
   }
 
-  /** Answers 101 Switching Protocols; the connection is the caller's then. */
+  /** Responds with 101 Switching Protocols, and hands the connection to the caller. */
   default Tunnel upgrade(List<Header> headers) {
     throw new UnsupportedOperationException("this connection cannot be upgraded");
   }
@@ -109,7 +100,7 @@ public interface HttpCall {
     return false;
   }
 
-  /** Answers 101 with these headers and opens the WebSocket. Only if {@link #wantsWebSocket} is true. */
+  /** Responds with 101 and these headers, and opens the WebSocket. Requires {@link #wantsWebSocket}. */
   default WebSocket openWebSocket(List<Header> headers) {
     throw new UnsupportedOperationException("this connection cannot be upgraded");
   }

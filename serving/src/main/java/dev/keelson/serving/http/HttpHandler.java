@@ -8,9 +8,8 @@ public interface HttpHandler {
   void handle(HttpCall call);
 
   /**
-   * Decides by its head whether a request may go on that sends a large body; the call has none of it. Runs
-   * {@code admitted}, from any thread, or answers the call, which ends the request. May take its time: meanwhile
-   * nothing more is read.
+   * Authorizes a request from its headers before its large body is read. Either runs {@code admitted}, on any thread,
+   * or responds to the call, which rejects the request. The decision may be asynchronous; nothing is read meanwhile.
    */
   default void checkAccess(HttpCall call, Runnable admitted) {
     admitted.run();

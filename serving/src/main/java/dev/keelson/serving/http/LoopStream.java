@@ -5,7 +5,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import org.jspecify.annotations.Nullable;
 
-/** A response that is sent piece by piece on its connection's event loop. */
+/** Implements a streamed response by posting each call to the connection's event loop, which owns all fields. */
 public final class LoopStream implements AnswerStream {
   /** The connection's side: called on the event loop. */
   public interface Outlet {
@@ -14,7 +14,7 @@ public final class LoopStream implements AnswerStream {
 
     void end();
 
-    /** The connection or the stream ends, and says {@link LoopStream#leave}. */
+    /** Closes the connection or resets the stream, which then calls {@link LoopStream#leave}. */
     void breakOff();
   }
 
@@ -72,7 +72,7 @@ public final class LoopStream implements AnswerStream {
     });
   }
 
-  /** On the event loop: the client has left. */
+  /** Reports that the client has disconnected. Call it on the event loop. */
   public void leave() {
     if (!over) {
       over = true;

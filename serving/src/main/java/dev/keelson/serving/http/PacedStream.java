@@ -3,9 +3,9 @@ package dev.keelson.serving.http;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** A response that is sent as fast as its client reads. Owned by one thread, which blocks. */
+/** A response that is sent as fast as its client reads. The request's thread writes to it, and blocks. */
 public final class PacedStream {
-  /** One piece on its way while the next one is made. */
+  /** One piece is in flight while the next one is produced. */
   private static final int PIECES_UNSENT_MAX = 1;
 
   /** More permits than can be used, so that a thread that waits for a disconnected client continues. */
@@ -34,12 +34,12 @@ public final class PacedStream {
     stream.end();
   }
 
-  /** Breaks the answer off, so that the client sees that it is incomplete. */
+  /** Aborts the response, so that the client sees that it is incomplete. */
   public void breakOff() {
     stream.breakOff();
   }
 
-  /** Breaks the answer off when its client has read nothing since this was last called. Any thread. */
+  /** Aborts the response if the client has read nothing since the previous call. Thread-safe. */
   public void hurry() {
     long now = sent.get();
     if (sentBefore.getAndSet(now) == now) {

@@ -18,7 +18,7 @@ public final class Percent {
 
   private Percent() {}
 
-  /** Converts bytes to text. */
+  /** Decodes a string that has one character for each byte as UTF-8. */
   public static String text(String octets) {
     return new String(octets.getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8);
   }
@@ -46,7 +46,6 @@ public final class Percent {
     return new String(bytes, 0, to, StandardCharsets.ISO_8859_1);
   }
 
-  /** Encodes a path for a URL. */
   public static String encodePath(String path) {
     var text = new StringBuilder(path.length() + 16);
     for (int i = 0; i < path.length(); i++) {

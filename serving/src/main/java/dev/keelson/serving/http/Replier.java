@@ -4,21 +4,21 @@ package dev.keelson.serving.http;
 public interface Replier {
   void reply(Answer answer);
 
-  /** The answer's body follows. A shutdown waits for it if it is {@code finite}. */
+  /** Sends the head of a streamed response. A shutdown waits for the body if it is {@code finite}. */
   AnswerStream begin(Answer head, boolean finite);
 
-  /** Runs {@code disconnected} when the client leaves before it is answered. Any thread, before the answer. */
+  /** Runs {@code disconnected} if the client disconnects first. Call it before the response, on any thread. */
   void onDisconnect(Runnable disconnected);
 
-  /** The client is authenticated. Any thread; may be called repeatedly. */
+  /** Marks the client as authenticated. Thread-safe and idempotent. */
   void authenticated();
 
   /** Whether the connection can become a tunnel. */
   boolean canUpgrade();
 
-  /** 101 Switching Protocols, and no more HTTP. */
+  /** Sends 101 Switching Protocols, and turns the connection into a tunnel. */
   Tunnel upgrade(Answer head);
 
-  /** The same for a WebSocket. */
+  /** Sends 101 Switching Protocols, and turns the connection into a WebSocket. */
   WebSocket openWebSocket(Answer head);
 }

@@ -12,7 +12,7 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A complete request of HTTP/1.1 or HTTP/2. */
+/** A complete request of HTTP/1.1 or HTTP/2. The event loop creates it, and any thread may respond. */
 public final class Request implements HttpCall {
   private static final Logger LOG = LoggerFactory.getLogger(Request.class);
 
@@ -186,12 +186,12 @@ public final class Request implements HttpCall {
     handle(handler::handle);
   }
 
-  /** As {@link #handleBy}, for a body that was too long. */
+  /** Like {@link #handleBy}, for a body that was too long. */
   public void refuseBodyBy(HttpHandler handler) {
     handle(handler::refuseBody);
   }
 
-  /** As {@link #handleBy}, for a head whose body is still to come. */
+  /** Like {@link #handleBy}, for a request whose body has not been read yet. */
   public void checkAccessBy(HttpHandler handler, Runnable admitted) {
     handle(call -> handler.checkAccess(call, admitted));
   }

@@ -6,12 +6,12 @@ import org.jspecify.annotations.Nullable;
 
 /** The headers of a request of HTTP/1.1 or HTTP/2. Names are not case-sensitive. */
 public interface RequestHeaders {
-  /** Null when there is none. */
+  /** Returns the first value of a header, or null. */
   @Nullable String first(String name);
 
-  /** In order; empty when there is none. */
+  /** Returns all values of a header, in order. */
   List<String> all(String name);
 
-  /** Each once, as the client wrote it (HTTP/2: in small letters). */
+  /** Returns the distinct names as the client wrote them (in lower case for HTTP/2). */
   Collection<String> names();
 }

@@ -9,7 +9,10 @@ import io.netty.handler.codec.spdy.SpdySynStreamFrame;
 import io.netty.handler.codec.spdy.SpdyVersion;
 import io.netty.util.ReferenceCountUtil;
 
-/** Finds out which of a SPDY client's streams is the error stream. One thread feeds it; any thread may ask. */
+/**
+ * Finds out which of a SPDY client's streams is the error stream. The thread that copies the client's bytes calls
+ * {@link #read}; the queries are thread-safe.
+ */
 public final class SpdyErrorStream implements AutoCloseable {
   /** Clients open their streams first, with a few hundred bytes. */
   private static final int SEARCHED_BYTES_MAX = 64 << 10;
@@ -23,7 +26,7 @@ public final class SpdyErrorStream implements AutoCloseable {
     return id != 0 && id == stream;
   }
 
-  /** Its id; 0 while it is unknown. */
+  /** Returns the ID of the error stream, or 0 while it is unknown. */
   public int stream() {
     return stream;
   }

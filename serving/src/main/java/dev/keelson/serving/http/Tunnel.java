@@ -8,10 +8,10 @@ import java.io.OutputStream;
  * so they must not be the event loop.
  */
 public interface Tunnel extends AutoCloseable {
-  /** What the client sends; reads no further ahead than one piece. It ends when the client has left. */
+  /** Returns the stream from the client. It buffers at most one read, and ends when the client disconnects. */
   InputStream input();
 
-  /** To the client; a write returns when the socket has taken it, and fails when the client has left. */
+  /** Returns the stream to the client. A write blocks until the socket accepts it, and fails after a disconnect. */
   OutputStream output();
 
   /**

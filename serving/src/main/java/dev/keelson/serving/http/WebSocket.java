@@ -11,6 +11,6 @@ public interface WebSocket {
    */
   void next(Consumer<byte[]> consumer);
 
-  /** To the client, as texts: a line feed ends one, and so does the end of all, which closes the connection. */
+  /** Returns the stream to the client. Each line becomes a text message; ending the stream closes the connection. */
   AnswerStream answers();
 }

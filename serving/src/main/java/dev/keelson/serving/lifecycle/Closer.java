@@ -5,7 +5,7 @@ import java.util.concurrent.ConcurrentLinkedDeque;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Opened resources, which are closed in reverse order, even if closing one of them fails. Any thread. */
+/** Closes resources in the reverse order of their addition, even if some fail to close. Thread-safe. */
 public final class Closer implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Closer.class);
 

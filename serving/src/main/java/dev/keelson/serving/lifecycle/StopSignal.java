@@ -22,15 +22,15 @@ public enum StopSignal {
     return number;
   }
 
-  /** As Go prints it. */
+  /** Returns the signal's name as Go prints it. */
   public String text() {
     return text;
   }
 
-  /** The signal by which this process is ending; empty when it ends by itself. */
+  /** Returns the signal that is terminating this process; empty if it exits by itself. */
   public static Optional<StopSignal> received() {
     var threads = Thread.getAllStackTraces().keySet().stream().map(Thread::getName).collect(Collectors.toSet());
-    // Java's names for them; a shutdown hook does not get the signal.
+    // A shutdown hook is not told the signal, but the JVM names the handler's thread after it.
     return Stream.of(values()).filter(signal -> threads.contains("SIG" + signal + " handler")).findFirst();
   }
 }

@@ -15,19 +15,20 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Makes an idle server compile its hot code before the first request. Java compiles a method from the AOT cache's
- * profile once all classes that it uses are initialized, which otherwise takes requests of every trained kind.
+ * profile once all classes that it uses are initialized, which otherwise takes requests of every trained kind. The
+ * platform thread "initialize" does the work.
  */
 public final class TrainedClasses {
   private static final Logger LOG = LoggerFactory.getLogger(TrainedClasses.class);
   private static final Duration PERIOD = Duration.ofMillis(100);
 
-  /** CPU time in a period. The kernel counts it in steps of 10 ms. */
+  /** The most CPU time in a period that counts as idle. The kernel counts it in steps of 10 ms. */
   private static final Duration IDLE_CPU = Duration.ofMillis(30);
 
-  /** Before the first slice. A script that runs one command after another leaves shorter gaps. */
+  /** The idle periods before the first slice. A script that runs one command after another leaves shorter gaps. */
   private static final int FIRST_IDLE_PERIODS = 10;
 
-  /** Keeps the compilers' queues short, in which code that requests need meanwhile has to wait. */
+  /** The length of a slice of work. It keeps the compilers' queues short, so the code of requests need not wait. */
   private static final Duration SLICE = Duration.ofMillis(25);
 
   @FunctionalInterface
@@ -75,8 +76,8 @@ public final class TrainedClasses {
   }
 
   /**
-   * The list has the order of the training. So classes that depend on each other are entered where a request would
-   * enter them, and this thread cannot deadlock with one.
+   * The list has the order of the training. So classes that depend on each other are initialized in the same order as
+   * by a request, and this thread cannot deadlock with one.
    *
    * @param pause comes before each slice of work
    * @return the number of classes that are initialized now

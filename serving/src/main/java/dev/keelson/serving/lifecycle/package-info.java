@@ -1,7 +1,7 @@
 /**
  * The start and stop of a server: notifies systemd, and closes what the server has opened.
  *
- * <p>Enter at {@link dev.keelson.serving.lifecycle.Closer}. Any thread.
+ * <p>Start at {@link dev.keelson.serving.lifecycle.Closer}. All classes are thread-safe.
  *
  * <p>Must not know: what it closes.
  */

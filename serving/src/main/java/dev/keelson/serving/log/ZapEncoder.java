@@ -127,7 +127,7 @@ final class ZapEncoder extends EncoderBase<ILoggingEvent> {
     return TIMESTAMP.format(instant);
   }
 
-  /** Package and file, as zap's short caller. */
+  /** Formats the caller's package, file and line, like zap's short caller. */
   private static String caller(ILoggingEvent event) {
     StackTraceElement[] stack = event.getCallerData();
     if (stack.length == 0) {

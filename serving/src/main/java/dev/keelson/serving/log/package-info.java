@@ -1,7 +1,7 @@
 /**
- * Log lines in etcd's format, because operators' tools parse them.
+ * Writes log lines in etcd's format, because operators' tools parse them.
  *
- * <p>Enter at {@link dev.keelson.serving.log.Logs}. Logback owns the state.
+ * <p>Start at {@link dev.keelson.serving.log.Logs}. The thread that logs a line also writes it.
  *
  * <p>Must not know: anything of this product except its package names.
  */

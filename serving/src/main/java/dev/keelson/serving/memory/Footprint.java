@@ -24,9 +24,8 @@ public final class Footprint {
   private static final int ARRAY_BYTES = 512 << 10;
   private static final Pattern PRESSURE = Pattern.compile("some avg10=(\\d+\\.\\d+)");
 
-  /** The kinds of program. */
   public enum Profile {
-    /** Its heap is small enough to be left to the collector while it works. */
+    /** A member of the store, whose heap is small enough to be left to the collector under load. */
     MEMBER(Long.MAX_VALUE, 400 << 10),
     /** A client of the Kubernetes API. */
     CLIENT(32 << 20, 2 << 20);
@@ -97,7 +96,7 @@ public final class Footprint {
         old.getCollectionUsage().getUsed(), pressure.getAsDouble());
   }
 
-  /** 0 if the kernel does not measure it. */
+  /** Returns the CPU pressure (PSI) of the last ten seconds, or 0 if the kernel does not measure it. */
   private static double pressurePercent() {
     try {
       var average = PRESSURE.matcher(Files.readString(Path.of("/proc/pressure/cpu")));

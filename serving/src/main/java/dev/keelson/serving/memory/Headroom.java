@@ -11,8 +11,8 @@ import java.time.Duration;
  * Gives a large G1 heap room to work in. The launcher's settings keep a heap close to its live data, and collect it
  * every 15 s. With a gigabyte of objects, where marking takes seconds, G1 would then mark without a break.
  *
- * @param minFreePercent like the next, of the heap after a collection
- * @param periodMillis of collections at rest; 0 for none
+ * @param minFreePercent the value of MinHeapFreeRatio
+ * @param periodMillis the interval of periodic collections, or 0 for none
  */
 public record Headroom(long minFreePercent, long maxFreePercent, long periodMillis) {
   private static final Duration PERIOD = Duration.ofSeconds(5);
@@ -23,7 +23,7 @@ public record Headroom(long minFreePercent, long maxFreePercent, long periodMill
   private static final long MILLIS_PER_MIB = 500;
   private static final long FREE_PERCENT_MAX = 99;
 
-  /** These settings, relaxed for so much data in the old generation. */
+  /** Returns these settings, relaxed for an old generation of this size. */
   Headroom at(long oldMib) {
     long excess = Math.max(0, oldMib - SMALL_MIB_MAX);
     long more = Math.min(excess / MIB_PER_PERCENT, Math.clamp(FREE_PERCENT_MAX - maxFreePercent, 0, MORE_PERCENT_MAX));

@@ -8,7 +8,7 @@ import javax.management.NotificationEmitter;
 /**
  * Keeps the heap near the size of its live objects. The serial collector collects the old generation only when the heap
  * has reached its limit, so a program would soon take all that it may. This class starts a full collection whenever the
- * old generation has grown by half.
+ * old generation has grown by half. Thread-safe: the JVM's notification thread and the worker "footprint" call it.
  */
 final class HeapGrowth {
   private final MemoryPoolMXBean old;
@@ -30,7 +30,6 @@ final class HeapGrowth {
     }, null, null);
   }
 
-  /** Any thread. */
   void collect() {
     System.gc();
     long kept = old.getUsage().getUsed();

@@ -2,13 +2,13 @@ package dev.keelson.serving.memory;
 
 /**
  * Decides when a process returns memory, from a sample of its heap in every period. A process is idle when it has
- * allocated little for two periods.
+ * allocated little for two periods. Only the worker "footprint" uses it.
  */
 final class IdlePlan {
   /** In a larger old generation, a full collection pauses for too long to be run without need. */
   private static final long COLLECTED_BYTES_MAX = 256 << 20;
 
-  /** Live objects make the pause, and half a second of it can make followers start an election. */
+  /** The pause grows with the live data, and half a second can make followers start an election. */
   private static final long LIVE_BYTES_MAX = 128 << 20;
 
   /** On a machine whose cores are oversubscribed, a pause of 40 ms has taken two seconds. */
@@ -19,10 +19,10 @@ final class IdlePlan {
 
   private static final int IDLE_PERIODS = 2;
 
-  /** Between two passes over eden, which bounds their CPU time. */
+  /** The fewest periods between two passes over eden, which bounds their CPU time. */
   private static final int RELEASE_PERIODS = 4;
 
-  /** Between two collections if the old generation has hardly grown: work may also have left objects unreachable. */
+  /** The periods between collections if the old generation has hardly grown. It may still hold new garbage. */
   private static final int COLLECT_PERIODS = 60;
 
   enum Step {
@@ -36,7 +36,7 @@ final class IdlePlan {
   /**
    * @param allocated bytes since the start of the process, without those of the steps
    * @param old used bytes of the old generation
-   * @param eden capacity in bytes
+   * @param eden the capacity of eden in bytes
    * @param live bytes of the old generation after the last full collection; 0 before the first
    * @param pressurePercent the share of the last ten seconds in which a thread on this machine waited for a core
    */

@@ -9,7 +9,7 @@ import java.lang.foreign.Linker;
 import java.lang.foreign.MemorySegment;
 import java.lang.invoke.MethodHandle;
 
-/** Functions of the C library that return pages to the kernel. Linux. */
+/** Calls the C library to return pages to the Linux kernel. Only the worker "footprint" uses it. */
 final class Pages {
   private static final int MADV_DONTNEED = 4;
 
@@ -48,7 +48,7 @@ final class Pages {
     discard(array.asSlice(skipped), (zeros.length - skipped) & -pageBytes);
   }
 
-  /** Returns the free memory of malloc. */
+  /** Returns malloc's free memory to the kernel. */
   void trim() {
     try {
       int _ = (int) mallocTrim.invokeExact(0L);

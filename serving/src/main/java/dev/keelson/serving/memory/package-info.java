@@ -2,7 +2,7 @@
  * Keeps the memory of a process near what it needs: limits the growth of the heap, and returns unused pages to the
  * kernel when the process is idle (docs/decisions/0046-at-rest.md).
  *
- * <p>Enter at {@link dev.keelson.serving.memory.Footprint}. A worker owns the state.
+ * <p>Start at {@link dev.keelson.serving.memory.Footprint}. The workers "footprint" and "headroom" own the state.
  *
  * <p>Must not know: what the process does.
  */

@@ -5,15 +5,11 @@ import dev.keelson.base.meter.Timings;
 import java.time.Duration;
 import java.util.List;
 
-/** A histogram of durations, for code that does not know the store. Any thread. */
+/** A histogram of durations. Thread-safe. */
 public final class Durations {
   private final Timings timings;
 
-  /**
-   * Creates an empty histogram.
-   *
-   * @param boundsSeconds of the buckets, ascending, without the infinite one
-   */
+  /** Creates buckets with these ascending upper bounds, and an infinite one. */
   public Durations(List<Double> boundsSeconds) {
     this.timings = new Timings(boundsSeconds);
   }

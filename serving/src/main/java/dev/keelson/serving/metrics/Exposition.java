@@ -4,8 +4,9 @@ import java.math.BigDecimal;
 import java.util.List;
 
 /**
- * The text form of a page, version 0.0.4 (prometheus.io/docs/instrumenting/exposition_formats). Whole numbers are
- * written without a fraction: tools that compare etcd's lines as text look for {@code 2}, not {@code 2.0}.
+ * Formats metrics in Prometheus' text format, version 0.0.4 (prometheus.io/docs/instrumenting/exposition_formats).
+ * Whole numbers are written without a fraction: tools that compare etcd's lines as text look for {@code 2}, not
+ * {@code 2.0}.
  */
 final class Exposition {
   private static final double WHOLE_MAX = 1L << 53;

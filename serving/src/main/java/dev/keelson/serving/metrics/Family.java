@@ -12,10 +12,9 @@ import java.util.function.Supplier;
  * <p>Prometheus' Java library is not used: it insists on {@code _total} for counters and forbids it for gauges, and
  * etcd has both the other way round.
  *
- * @param samples asked for at each reading, on any thread
+ * @param samples called for each scrape, on any thread
  */
 public record Family(String name, Kind kind, String help, Supplier<List<Sample>> samples) {
-  /** What Prometheus may assume about the values. */
   public enum Kind {
     COUNTER,
     GAUGE,
@@ -30,12 +29,12 @@ public record Family(String name, Kind kind, String help, Supplier<List<Sample>>
     return new Family(name, Kind.COUNTER, help, () -> List.of(Sample.of(value.getAsDouble())));
   }
 
-  /** A gauge that is 1 and says something in its label. */
+  /** Creates a gauge with the value 1, whose label carries the information. */
   public static Family info(String name, String help, String label, Supplier<String> value) {
     return new Family(name, Kind.GAUGE, help, () -> List.of(Sample.of(Map.of(label, value.get()), 1)));
   }
 
-  /** One value for each set of labels. */
+  /** Creates a metric with a value for each set of labels. */
   public static Family labelled(String name, Kind kind, String help, Supplier<Map<Map<String, String>, Double>> now) {
     return new Family(name, kind, help, () -> now.get().entrySet().stream()
         .map(entry -> Sample.of(entry.getKey(), entry.getValue()))
@@ -46,14 +45,14 @@ public record Family(String name, Kind kind, String help, Supplier<List<Sample>>
     return new Family(name, Kind.HISTOGRAM, help, () -> Sample.of(Map.of(), now.get()));
   }
 
-  /** One histogram for each set of labels, of what was measured so far. */
+  /** Creates a metric with a histogram for each set of labels, from live {@link Durations}. */
   public static Family durations(String name, String help, Supplier<Map<Map<String, String>, Durations>> now) {
     return new Family(name, Kind.HISTOGRAM, help, () -> now.get().entrySet().stream()
         .flatMap(entry -> Sample.of(entry.getKey(), entry.getValue().histogram()).stream())
         .toList());
   }
 
-  /** One histogram for each set of labels. */
+  /** Creates a metric with a histogram for each set of labels, from snapshots. */
   public static Family histograms(String name, String help, Supplier<Map<Map<String, String>, Histogram>> now) {
     return new Family(name, Kind.HISTOGRAM, help, () -> now.get().entrySet().stream()
         .flatMap(entry -> Sample.of(entry.getKey(), entry.getValue()).stream())

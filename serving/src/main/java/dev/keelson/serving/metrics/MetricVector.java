@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** A metric with one series for each combination of label values. The caller bounds these values. Any thread. */
+/** A metric with one series for each combination of label values. The caller bounds these values. Thread-safe. */
 public final class MetricVector {
   private static final List<Double> BUCKETS = List.of(.001, .005, .01, .025, .05, .1, .25, .5, 1., 2.5, 5., 10.);
 
@@ -21,17 +21,17 @@ public final class MetricVector {
         ? Family.durations(name, help, () -> durations) : Family.labelled(name, kind, help, () -> values);
   }
 
-  /** For a counter. */
+  /** Increments a counter. */
   public void increment(String... labelValues) {
     values.merge(series(labelValues), 1.0, Double::sum);
   }
 
-  /** For a gauge. */
+  /** Sets a gauge. */
   public void set(double value, String... labelValues) {
     values.put(series(labelValues), value);
   }
 
-  /** For a histogram. */
+  /** Adds a duration to a histogram. */
   public void observe(Duration took, String... labelValues) {
     durations.computeIfAbsent(series(labelValues), _ -> new Durations(BUCKETS)).add(took);
   }

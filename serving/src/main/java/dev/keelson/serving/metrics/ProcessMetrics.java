@@ -64,7 +64,7 @@ public final class ProcessMetrics {
         .toList());
   }
 
-  /** A line of /proc/self/status such as {@code VmRSS:    123 kB}. */
+  /** Reads a gauge from a line of /proc/self/status such as {@code VmRSS: 123 kB}. */
   private Family fromStatus(String name, String help, String key) {
     return new Family(name, Family.Kind.GAUGE, help, () -> lines().stream()
         .filter(line -> line.startsWith(key))

@@ -5,7 +5,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.TreeMap;
 
-/** All metrics of a member, sorted by name. Immutable; any thread. */
+/** All metrics of a member, sorted by name. Immutable. */
 public final class Registry {
   public static final String CONTENT_TYPE = "text/plain; version=0.0.4; charset=utf-8";
 
@@ -21,7 +21,7 @@ public final class Registry {
     this.families = List.copyOf(byName.values());
   }
 
-  /** The page. May take a moment: some figures are read from the store and from /proc. */
+  /** Renders the body of /metrics. May block, because some values are read from the store and from /proc. */
   public byte[] page() {
     return Exposition.text(families).getBytes(StandardCharsets.UTF_8);
   }

@@ -8,7 +8,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * One line of the page.
+ * One line of /metrics.
  *
  * @param suffix what follows the family's name: nothing, or _bucket, _sum, _count
  */
@@ -36,7 +36,6 @@ public record Sample(String suffix, SortedMap<String, String> labels, double val
     return samples;
   }
 
-  /** The same labels and one more. */
   private static SortedMap<String, String> with(Map<String, String> labels, String name, String value) {
     var more = new TreeMap<>(labels);
     more.put(name, value);

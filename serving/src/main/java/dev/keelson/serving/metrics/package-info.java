@@ -1,8 +1,7 @@
 /**
- * The page of metrics that Prometheus reads from every server, and the metrics that every process has.
+ * Renders the /metrics page of every server for Prometheus, and provides the metrics that every process has.
  *
- * <p>Enter at {@link dev.keelson.serving.metrics.Registry}. Values are asked for when somebody requests the page, on
- * any thread.
+ * <p>Start at {@link dev.keelson.serving.metrics.Registry}. The thread that serves a scrape reads the values.
  *
  * <p>Must not know: HTTP, and what a server does.
  */

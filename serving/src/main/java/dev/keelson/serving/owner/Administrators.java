@@ -20,7 +20,7 @@ public final class Administrators {
     return Set.copyOf(List.of(0L, new ProcessFiles(SELF).uid()));
   }
 
-  /** Also those in a file, if it exists, which has one on each line. */
+  /** Returns the {@link #usual} uids, and those in a file, if it exists, with one uid on each line. */
   public static Set<Long> withThoseIn(Path file) throws IOException {
     var uids = new TreeSet<>(usual());
     if (Files.exists(file)) {

@@ -17,7 +17,7 @@ record ClientSocket(long uid, long inode) {
   /** ESTABLISHED, FIN_WAIT1 and FIN_WAIT2: a client may stop sending before it has its response. */
   private static final Set<String> CONNECTED = Set.of("01", "04", "05");
 
-  /** Empty if the client is in another network namespace, or has closed its socket. */
+  /** Finds the client's socket; empty if it is in another network namespace, or closed. */
   static Optional<ClientSocket> find(Path tables, Connection connection) throws IOException {
     if (connection.client().getAddress() instanceof Inet4Address) {
       var found = find(tables.resolve("tcp"), connection, 4);

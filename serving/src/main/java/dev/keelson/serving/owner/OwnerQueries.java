@@ -24,7 +24,7 @@ import java.util.List;
 
 /**
  * Lets a server in a node of {@code keelson up} query a process outside about clients that it cannot see itself. One
- * connection to a Unix socket carries one query.
+ * connection to a Unix socket carries one query. The worker "owner-queries" answers them.
  */
 public final class OwnerQueries {
   /** {@code keelson up} gives its servers the path of the socket in this variable. */
@@ -33,7 +33,7 @@ public final class OwnerQueries {
   private static final Duration RESPONSE_MAX = Duration.ofSeconds(30);
   private static final Duration PAUSE_AFTER_FAILURE = Duration.ofMillis(100);
 
-  /** May block. */
+  /** Decides whether the client of a connection is an administrator. May block. */
   @FunctionalInterface
   public interface Check {
     boolean isAdministrator(Connection connection) throws IOException;

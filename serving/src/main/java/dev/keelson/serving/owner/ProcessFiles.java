@@ -13,10 +13,10 @@ import java.util.stream.Stream;
 
 /** The directory of a process in {@code /proc}. Every method fails once the process has exited. */
 record ProcessFiles(Path directory) {
-  /** With either cgroup driver, below any root, and from any cgroup namespace. */
+  /** Matches a pod's cgroup with either cgroup driver, below any root, and from any cgroup namespace. */
   private static final Pattern POD_GROUP = Pattern.compile("kubepods|pod\\p{XDigit}{8}");
 
-  /** The effective one. */
+  /** Returns the effective uid. */
   long uid() throws IOException {
     return Long.parseLong(status("Uid:").get(1));
   }
@@ -43,7 +43,7 @@ record ProcessFiles(Path directory) {
         .filter(POD_GROUP.asPredicate()).toList();
   }
 
-  /** Unlike {@code ns/net}, these files are open to every account. */
+  /** Whether both share a network namespace. Compares {@code net/tcp}, because {@code ns/net} needs privileges. */
   boolean sharesNetwork(ProcessFiles other) throws IOException {
     return Files.isSameFile(directory.resolve("net/tcp"), other.directory.resolve("net/tcp"));
   }

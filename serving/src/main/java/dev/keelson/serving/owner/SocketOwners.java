@@ -10,11 +10,11 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * Tells whether the client of a connection is a process of the host that runs as one of some accounts. The socket's
- * uid is not enough: a pod with {@code hostNetwork} may have any. Blocks for milliseconds. Any thread.
+ * Checks whether the client of a connection is a process of the host that runs as one of the given users. The socket's
+ * uid is not enough: a pod with {@code hostNetwork} may have any. Blocks for milliseconds. Immutable.
  */
 public final class SocketOwners {
-  /** For {@code kubectl port-forward} to a pod with {@code hostNetwork}, they connect to any port of the host. */
+  /** Container runtimes, which connect to any host port for a port-forward to a pod with {@code hostNetwork}. */
   private static final Set<String> RUNTIMES = Set.of("containerd", "crio", "cri-dockerd");
 
   private final ProcessFiles host;
@@ -30,7 +30,7 @@ public final class SocketOwners {
     this.isRelay = isRelay;
   }
 
-  /** For a process that connects on behalf of others. */
+  /** Returns a copy that never trusts this process, because it connects on behalf of others. */
   public SocketOwners exceptProcess(long pid) {
     return new SocketOwners(host, isRelay.or(process -> process.directory().endsWith(Long.toString(pid))));
   }

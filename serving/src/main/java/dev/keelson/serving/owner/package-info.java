@@ -1,7 +1,7 @@
 /**
- * Finds out who is at the other end of a TCP connection within one machine. Linux.
+ * Identifies the client process of a TCP connection within one Linux machine.
  *
- * <p>Enter at {@link dev.keelson.serving.owner.SocketOwners}, which reads {@code /proc}.
+ * <p>Start at {@link dev.keelson.serving.owner.SocketOwners}, which reads {@code /proc} on the caller's thread.
  *
  * <p>Must not know: the protocol of the connection.
  */

@@ -9,13 +9,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sends one message in pieces. They are created on a reader thread, one at a time, and only while few of them wait to
- * be sent. The event loop owns all state; a reader gets the message and a buffer, and posts both back.
+ * Sends one large message in chunks. A reader thread produces one chunk at a time, and only while few are unsent. The
+ * event loop owns all state; it lends the message and a buffer to the reader, which posts them back.
  */
 final class ChunkPump {
   private static final Logger LOG = LoggerFactory.getLogger(ChunkPump.class);
 
-  /** Notifies the writer. */
   interface Listener {
     void wrote(boolean written, long bytes);
 
@@ -64,7 +63,7 @@ final class ChunkPump {
     execute(piece);
   }
 
-  /** The client is gone. */
+  /** Stops sending and closes the message. */
   void abandon() {
     if (!over) {
       over = true;
@@ -82,7 +81,7 @@ final class ChunkPump {
     }
   }
 
-  /** On a reader thread. */
+  /** Fills a chunk. Runs on a reader thread. */
   private void make(ByteBuf piece) {
     Throwable broken = null;
     try {
@@ -147,7 +146,7 @@ final class ChunkPump {
     }
   }
 
-  /** Closing may block on disk, so a reader thread does it, unless they have stopped. */
+  /** Closing may block on disk, so a reader thread does it, unless the executor has shut down. */
   static void close(WireMessage.Chunked message, Executor readers) {
     try {
       readers.execute(() -> closeNow(message));

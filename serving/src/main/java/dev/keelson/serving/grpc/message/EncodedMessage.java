@@ -42,7 +42,7 @@ public final class EncodedMessage {
     }
   }
 
-  /** A message of a marshaller that we know nothing about. */
+  /** A message that a marshaller other than protobuf's has serialized. */
   private static final class Held implements WireMessage.Whole {
     private final byte[] bytes;
 

@@ -7,7 +7,7 @@ public final class GrpcLimits {
   /** The compressed flag and the length before every message. */
   public static final int PREFIX_BYTES = 5;
 
-  /** Larger messages are let in as there is memory for them. */
+  /** Larger messages must reserve memory before they are received. */
   static final int SMALL_MESSAGE_BYTES = Stream.FIRST_BYTES_MAX;
 
   /** Small messages share a buffer up to the size of an HTTP/2 frame. */
@@ -17,12 +17,12 @@ public final class GrpcLimits {
   static final int CHUNK_BYTES = 64 << 10;
 
   /**
-   * What one chunked message may have between its reader and the socket: enough to keep the socket busy while the next
-   * piece is read, little enough that a thousand clients listing everything take 256 MB less than their answers.
+   * The unsent bytes of one chunked message. They keep the socket busy while the next chunk is read, and limit a
+   * thousand clients that list everything to 256 MB.
    */
   public static final int CHUNKS_IN_FLIGHT_BYTES_MAX = 4 * CHUNK_BYTES;
 
-  /** The largest message that clients can take in; the limit that etcd's server sets itself. */
+  /** The largest message that clients can receive, and the limit of etcd's server. */
   public static final long SENT_MESSAGE_BYTES_MAX = Integer.MAX_VALUE;
 
   private GrpcLimits() {}

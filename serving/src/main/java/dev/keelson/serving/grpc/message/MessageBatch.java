@@ -7,7 +7,7 @@ import java.util.List;
 
 /**
  * Consecutive messages of a call that share one buffer. For a small message, a buffer and a write of its own cost more
- * than its encoding. Event loop only.
+ * than its encoding. Only the connection's event loop uses it.
  */
 final class MessageBatch {
   private final List<WireMessage.Whole> messages = new ArrayList<>();
@@ -31,7 +31,7 @@ final class MessageBatch {
     bytes = 0;
   }
 
-  /** The messages with their prefixes. The batch is empty afterwards, also after a failure. */
+  /** Encodes the messages with their prefixes, and empties the batch even if that fails. */
   ByteBuf take(ByteBufAllocator allocator) {
     try {
       return encode(allocator.buffer(Math.toIntExact(bytes)));

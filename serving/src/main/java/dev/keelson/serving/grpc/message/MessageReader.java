@@ -10,10 +10,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Splits incoming bytes into messages, and delivers as many as were requested. While none is requested, the flow
- * control window is not renewed, so a client cannot send more than that ahead. Event loop only.
+ * control window is not renewed, so a client cannot send more than that ahead. Only the connection's event loop uses
+ * it.
  */
 public final class MessageReader {
-  /** Takes one message: the bytes between prefixes, and whether they are compressed. Lent for the call. */
+  /** Receives each message without its prefix. The buffer is valid only during the call. */
   public interface Sink {
     void message(ByteBuf bytes, boolean compressed);
   }
@@ -39,7 +40,7 @@ public final class MessageReader {
     this.sink = sink;
   }
 
-  /** Counts the call, until its first message is here, and a large head until its end. */
+  /** Charges the call to the connection's budget until its first message arrives, and large headers until it ends. */
   public void open(Http2Headers headers) {
     pace.begin(stream.nanos());
     head = HeadSize.of(headers);
@@ -52,10 +53,10 @@ public final class MessageReader {
   }
 
   /**
-   * Ends a call whose client does not finish what it has started to send.
+   * Fails a call whose client is too slow to finish a message.
    *
-   * @param silent whether the call may not wait for its first message either
-   * @param scarce whether memory is too short for slow clients
+   * @param silent whether a call that has not begun its first message fails too
+   * @param scarce whether the server is short of memory
    */
   public void hurry(long beforeNanos, boolean silent, boolean scarce) {
     boolean begun = held != null || (silent && !opened);
@@ -64,7 +65,7 @@ public final class MessageReader {
     }
   }
 
-  /** The application wants that many more. */
+  /** Requests this many more messages. */
   public void want(int more) {
     if (wanted == 0 && opened) {
       pace.begin(stream.nanos());
@@ -73,7 +74,7 @@ public final class MessageReader {
     cutHeld();
   }
 
-  /** There is memory for the message that has waited. */
+  /** Continues with the message that has waited for memory. */
   public void resume() {
     pace.begin(stream.nanos());
     cutHeld();
@@ -113,7 +114,7 @@ public final class MessageReader {
     return wanted > 0 && !cutting && !reservation.isWaiting();
   }
 
-  /** Nothing more is wanted, ever. */
+  /** Discards all further messages, and releases the memory. */
   public void stop() {
     stopped = true;
     opened = true;
@@ -200,7 +201,7 @@ public final class MessageReader {
     var _ = count();
   }
 
-  /** Brings the connection's budget up to what is held here; false when that is too much. */
+  /** Updates the connection's budget with the bytes held here. Returns false if they exceed it. */
   private boolean count() {
     long headBytes = stopped ? 0 : opened ? head.served() : head.waiting();
     long now = (held == null ? 0 : Math.max(0, held.readableBytes() - reservation.coveredBytes())) + headBytes;

@@ -5,8 +5,8 @@ import dev.keelson.serving.http.h2.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The memory that a call has for its requests. A large message waits for it with what the stream's first window
- * takes, instead of being refused. Event loop only.
+ * Reserves memory for the large requests of a call. A message that gets none is not refused: flow control holds it at
+ * the stream's initial window until memory is free. Only the connection's event loop uses it.
  */
 public final class MessageReservation {
   private final Stream stream;
@@ -17,7 +17,7 @@ public final class MessageReservation {
   private long coveredBytes;
 
   /**
-   * Before anything has come.
+   * Creates an instance that has reserved nothing yet.
    *
    * @param untilAnswered whether a message needs its memory until the call ends, not only until it is handed over
    * @param admitted runs when a message that had to wait may go on, on any thread
@@ -28,7 +28,7 @@ public final class MessageReservation {
     this.admitted = admitted;
   }
 
-  /** Whether a message that has begun may come in; with its prefix it takes so many bytes. */
+  /** Reserves memory for a message of this size, including its prefix, and returns whether it may be received now. */
   boolean admits(long bytes) {
     if (open || bytes <= GrpcLimits.SMALL_MESSAGE_BYTES) {
       return true;
@@ -48,7 +48,7 @@ public final class MessageReservation {
     return reservation != null && !open;
   }
 
-  /** What of the bytes held here is paid for. */
+  /** Returns the number of bytes that the reservation covers. */
   long coveredBytes() {
     return coveredBytes;
   }
@@ -58,7 +58,7 @@ public final class MessageReservation {
     return open && stream.budget().isMemoryWanted();
   }
 
-  /** The client may send as many bytes more: at once, or when its message is admitted. */
+  /** Renews the flow control window, at once or when the waiting message is admitted. */
   void consumed(int bytes) {
     if (isWaiting()) {
       stream.withhold(bytes);
@@ -67,7 +67,7 @@ public final class MessageReservation {
     }
   }
 
-  /** The message has been handed over. */
+  /** Records that the service has received the message. */
   void delivered() {
     coveredBytes = 0;
     if (!untilAnswered) {

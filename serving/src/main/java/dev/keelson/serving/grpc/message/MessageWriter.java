@@ -8,20 +8,20 @@ import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes a call's messages and its end in order, even if creating one of them takes long. Event loop only.
+ * Writes a call's messages and trailers in order, even if a chunked message takes long. Only the connection's event
+ * loop uses it.
  *
  * <p>Messages that wait here behind a chunked message count as unsent, and the sender stops when there are too many.
  */
 public final class MessageWriter {
-  /** Notifies the call. */
   public interface Listener {
-    /** That many bytes have left, prefixes included. */
+    /** Reports bytes that were written to the socket, including prefixes. */
     void sent(long bytes);
 
-    /** The stream takes nothing more, although its end may not have been reported yet. */
+    /** Reports that a write has failed, possibly before the stream is reported as closed. */
     void lost();
 
-    /** A message could not be made; nothing more will be written. */
+    /** Reports that a message could not be produced. Nothing more will be written. */
     void failed(Throwable why);
   }
 
@@ -52,7 +52,7 @@ public final class MessageWriter {
     }
   }
 
-  /** Writes the messages after the loop's queued tasks, so that those of these tasks can join them. */
+  /** Writes the messages after the loop's queued tasks, so that messages from those tasks join the batch. */
   public void flushSoon() {
     if (!flushing) {
       flushing = true;
@@ -74,7 +74,7 @@ public final class MessageWriter {
     return pump != null;
   }
 
-  /** The client is gone: gives back what is held. */
+  /** Discards all unsent messages. */
   public void stop() {
     stopped = true;
     batch.clear();
@@ -109,7 +109,7 @@ public final class MessageWriter {
     ByteBuf frames;
     try {
       frames = batch.take(stream.allocator());
-    } catch (RuntimeException | OutOfMemoryError broken) { // of direct memory: the stream must not go on with a gap
+    } catch (RuntimeException | OutOfMemoryError broken) { // out of direct memory; the stream must not skip a message
       listener.failed(broken);
       return;
     }
@@ -117,7 +117,7 @@ public final class MessageWriter {
     stream.writeData(frames, false).addListener(written -> report(written.isSuccess(), bytes));
   }
 
-  /** Bytes that were not written make no room for more. */
+  /** Reports a write. A failed one must not make the call writable again. */
   private void report(boolean written, long bytes) {
     if (written) {
       listener.sent(bytes);

@@ -21,7 +21,7 @@ public final class RequestParser<Q> {
     this.messageBytesMax = messageBytesMax;
   }
 
-  /** Reads all of {@code in}. Throws a status when it is no message of the method's type. */
+  /** Reads all of {@code in}. Throws a status if it is not a message of the method's type. */
   public Q parse(ByteBuf in) {
     try {
       return method.getRequestMarshaller() instanceof MethodDescriptor.PrototypeMarshaller<Q> marshaller

@@ -1,8 +1,8 @@
 /**
- * The messages of a gRPC call on its stream: split from incoming bytes, written in order, large ones in pieces.
+ * Reads and writes the messages of a gRPC call on its HTTP/2 stream.
  *
- * <p>Enter at {@link dev.keelson.serving.grpc.message.WireMessage} for services that encode their own responses. Owned
- * by the event loop of the call's connection.
+ * <p>Start at {@link dev.keelson.serving.grpc.message.WireMessage} for services that encode their own responses. The
+ * connection's event loop owns all state; reader threads produce large messages in chunks.
  *
  * <p>Must not know: services, deadlines, how a call ends.
  */

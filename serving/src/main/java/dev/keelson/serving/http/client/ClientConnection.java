@@ -9,8 +9,8 @@ import java.net.Socket;
 import java.util.Locale;
 
 /**
- * A connection for one request at a time. One thread uses it until the protocol is upgraded; any thread may close it
- * to abort a read or write.
+ * An HTTP/1.1 client connection for one request at a time. The requesting thread uses it until the protocol is
+ * upgraded; any thread may close it to abort a read or write.
  */
 public final class ClientConnection implements AutoCloseable {
   private final Closeable socket;
@@ -21,7 +21,7 @@ public final class ClientConnection implements AutoCloseable {
     this(socket, socket.getInputStream(), socket.getOutputStream());
   }
 
-  /** For callers that wrap the socket's streams, for example to enforce a deadline. */
+  /** Takes streams that wrap those of the socket, for example to enforce a deadline. */
   public ClientConnection(Closeable socket, InputStream in, OutputStream out) {
     this.socket = socket;
     this.in = new BufferedInputStream(in);

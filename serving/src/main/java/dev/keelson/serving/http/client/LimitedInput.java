@@ -4,7 +4,7 @@ import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 
-/** The first bytes of another stream, up to a given number. */
+/** Reads a body with a Content-Length, and fails if it is truncated. */
 final class LimitedInput extends FilterInputStream {
   private long left;
 

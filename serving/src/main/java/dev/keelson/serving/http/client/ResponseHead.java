@@ -16,7 +16,7 @@ public record ResponseHead(int status, List<Header> headers) {
         .findFirst().orElse("");
   }
 
-  /** Empty if the header is missing or not a number. */
+  /** Returns the Content-Length; empty if it is missing or not a number. */
   public OptionalLong contentLength() {
     var length = first("content-length");
     return length.matches("\\d{1,18}") ? OptionalLong.of(Long.parseLong(length)) : OptionalLong.empty();

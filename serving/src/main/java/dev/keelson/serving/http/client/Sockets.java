@@ -15,7 +15,7 @@ public final class Sockets {
    *
    * @param host the server's name or address
    * @param verifyHost whether the server's certificate must be valid for {@code host}
-   * @param timeout for each read of the handshake
+   * @param timeout the timeout of each read of the handshake
    */
   public static SSLSocket secure(SSLContext tls, Socket plain, String host, boolean verifyHost, Duration timeout)
       throws IOException {

@@ -18,12 +18,12 @@ import java.util.Set;
 import javax.net.ssl.SSLContext;
 
 /**
- * Sends requests to http and https URLs, and follows redirects that keep the scheme. Blocks; any thread. A timeout of
- * zero means none.
+ * Sends requests to http and https URLs, and follows redirects that keep the scheme. Immutable; calls block. A timeout
+ * of zero means none.
  *
  * @param tls empty to trust the system's certificate authorities
  * @param proxy an HTTP proxy, or {@link Proxy#NO_PROXY}
- * @param readTimeout for each read
+ * @param readTimeout the timeout of each read
  */
 public record UrlClient(Optional<SSLContext> tls, Proxy proxy, Duration connectTimeout, Duration readTimeout) {
   private static final Set<Integer> REDIRECTS = Set.of(301, 302, 303, 307, 308);

@@ -13,7 +13,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Closes the connection of a client that starts a request and does not finish it in time. It is the first handler of
  * the pipeline. The timer starts when the bytes of a read do not complete a request, and {@link #arrived} stops it, so
- * a request that arrives as a whole, as most do, needs no timer. Idle clients are not affected.
+ * a request that arrives as a whole, as most do, needs no timer. Idle clients are not affected. Only the connection's
+ * event loop uses it.
  */
 public final class ArrivalTimer extends ChannelInboundHandlerAdapter {
   private final long nanosMax;
@@ -53,7 +54,7 @@ public final class ArrivalTimer extends ChannelInboundHandlerAdapter {
     context.fireChannelInactive();
   }
 
-  /** For what was read before, and is looked at only now. */
+  /** Starts the timer unless it is running. Callers use it for bytes that were read earlier and are parsed only now. */
   public void start(ChannelHandlerContext context) {
     if (alarm == null) {
       pace.begin(now(context));
@@ -78,7 +79,7 @@ public final class ArrivalTimer extends ChannelInboundHandlerAdapter {
     return context.executor().ticker().nanoTime();
   }
 
-  /** What had begun is complete. */
+  /** Stops the timer, because no request is incomplete. */
   public void arrived() {
     begun = false;
     if (alarm != null) {

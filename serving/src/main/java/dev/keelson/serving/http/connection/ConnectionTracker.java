@@ -14,12 +14,12 @@ import java.util.concurrent.TimeUnit;
  * Chooses which connection is closed when there are too many: first the one that has sent no request for the longest
  * time, then the one of an unauthenticated client that has been idle for the longest time. Connections that are being
  * served or are authenticated stay; if all are, the new one is closed. So nobody can lock others out by opening
- * connections. Any thread.
+ * connections. Thread-safe.
  */
 public final class ConnectionTracker {
-  /** Looking through all takes time, so this share of them leaves at once. */
+  /** Scanning all connections is slow, so one scan closes 1/64 of them. */
   private static final int LEAVING_SHARE = 64;
-  /** An answer that is just being written may get through. */
+  /** The time for a response that is being written to reach the client. */
   private static final Duration GRACE = Duration.ofSeconds(1);
 
   private final int connectionsMax;
@@ -30,7 +30,9 @@ public final class ConnectionTracker {
   private CompletableFuture<Boolean> firstRequests = CompletableFuture.completedFuture(true);
   private int open;
 
-  /** @param handshakesMax of TLS connections without a request: a handshake costs much more than waiting */
+  /**
+   * @param handshakesMax the limit for TLS connections without a request, whose handshakes are expensive
+   */
   public ConnectionTracker(int connectionsMax, int handshakesMax) {
     this.connectionsMax = connectionsMax;
     this.handshakesMax = handshakesMax;
@@ -60,7 +62,7 @@ public final class ConnectionTracker {
     idle.forEach(connection -> connection.channel().pipeline().fireUserEventTriggered(new Drain(GRACE)));
   }
 
-  /** The connections that have been idle for the longest time; no active ones. */
+  /** Removes and returns the closable connections that have been idle for the longest time. */
   private List<TrackedConnection> idle() {
     record Idle(TrackedConnection connection, long sinceNanos) {}
     var idle = new ArrayList<Idle>();
@@ -75,7 +77,7 @@ public final class ConnectionTracker {
     return toClose;
   }
 
-  /** A first request has come. */
+  /** Records that a connection has sent its first request. */
   synchronized void firstRequest(TrackedConnection connection) {
     forget(connection.channel());
     if (connection.channel().isOpen()) {
@@ -109,7 +111,7 @@ public final class ConnectionTracker {
     }
   }
 
-  /** From the first handler on, and so past what later ones would still wait for. */
+  /** Closes a connection at the head of its pipeline, which skips the graceful shutdown of later handlers. */
   public static void hangUp(Channel connection) {
     var _ = connection.pipeline().firstContext().close();
   }

@@ -5,16 +5,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/**
- * The connections with responses that their clients have not read yet. When these take too much memory in total, the
- * connections that have read nothing for the longest time are closed. Any thread.
- */
+/** Limits the total memory of unread responses by closing the connections that have stalled longest. Thread-safe. */
 public final class SlowReaders {
   private final long bytesMax;
-  /**
-   * The connections with the number of bytes last seen. Those that have been read completely are removed when memory is
-   * needed.
-   */
+  /** The last known unsent bytes of each connection. Entries are refreshed when memory is needed. */
   private final Map<UnsentData, Long> waiting = new HashMap<>();
   private long bytes;
 
@@ -22,7 +16,7 @@ public final class SlowReaders {
     this.bytesMax = bytesMax;
   }
 
-  /** To be called when the socket has not taken all. */
+  /** Updates a connection's count after a flush has left unsent bytes, and closes connections if necessary. */
   void look(UnsentData connection) {
     List<UnsentData> leaving;
     synchronized (this) {

@@ -27,13 +27,13 @@ public final class TrackedConnection {
     }
   }
 
-  /** All that it asked for is answered. */
+  /** Records that all requests have their responses. */
   public void becameIdle() {
     idleSinceNanos = channel.eventLoop().ticker().nanoTime();
     active = false;
   }
 
-  /** The client is authenticated. Any thread. */
+  /** Marks the client as authenticated. Thread-safe. */
   public void authenticated() {
     authenticated = true;
   }

@@ -45,7 +45,7 @@ public final class UnsentData extends ChannelOutboundHandlerAdapter {
   public void flush(ChannelHandlerContext context) {
     boolean keptUp = !behind;
     context.flush();
-    behind = channel.isOpen() && waitingBytes() > 0; // nearly always the socket has taken all
+    behind = channel.isOpen() && waitingBytes() > 0; // nearly always the socket accepts everything
     if (keptUp || !behind) {
       readNanos = now(); // a client that had nothing to read is not slow, however long ago it last read
     }
@@ -54,13 +54,13 @@ public final class UnsentData extends ChannelOutboundHandlerAdapter {
     }
   }
 
-  /** All that the client is to get and the socket has not taken. */
+  /** Returns the bytes that have not been written to the socket yet. */
   long waitingBytes() {
     var queue = channel.unsafe().outboundBuffer();
     return (queue == null ? 0 : queue.totalPendingWriteBytes()) + before.getAsLong();
   }
 
-  /** When the socket last took something, because the client had read, or when nothing was left for it to take. */
+  /** Returns when the socket last accepted data, or last had nothing to send. */
   long readNanos() {
     return readNanos;
   }

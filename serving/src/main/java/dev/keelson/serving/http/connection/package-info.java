@@ -1,10 +1,9 @@
 /**
- * What all connections have in common: deadlines, and which one is closed when there are too many or when clients do
- * not read.
+ * Enforces request timeouts, and chooses which connections to close when there are too many or clients do not read.
  *
- * <p>Enter at {@link dev.keelson.serving.http.connection.ConnectionTracker} and {@link
- * dev.keelson.serving.http.connection.SlowReaders}, which all event loops share; everything else is owned by the
- * connection.
+ * <p>Start at {@link dev.keelson.serving.http.connection.ConnectionTracker} and
+ * {@link dev.keelson.serving.http.connection.SlowReaders}, which all event loops share; everything else is owned by the
+ * connection's event loop.
  *
  * <p>Must not know: HTTP versions, requests.
  */

@@ -47,7 +47,7 @@ public final class Http1Connection extends ChannelInboundHandlerAdapter {
   private boolean accessChecked;
   private boolean closing;
   private boolean draining;
-  private boolean bodyArriving; // one that nobody needs
+  private boolean bodyArriving; // the body of a rejected request
 
   public Http1Connection(
       HttpHandler handler, int bodyBytesMax, ArrivalTimer timer, ClientIdentity clientIdentity, Http1Writer writer,
@@ -72,7 +72,7 @@ public final class Http1Connection extends ChannelInboundHandlerAdapter {
       piece.release();
     }
     if (answering) {
-      timer.arrived(); // what comes ahead is in no hurry
+      timer.arrived(); // a pipelined request has no deadline yet
     }
     advance(context);
   }
@@ -80,12 +80,12 @@ public final class Http1Connection extends ChannelInboundHandlerAdapter {
   @Override
   public void channelReadComplete(ChannelHandlerContext context) {
     if (answering) {
-      timer.arrived(); // also what only TLS had to say, such as new keys: the client may wait for hours
+      timer.arrived(); // also after TLS records such as key updates, because a response may take hours
     }
     context.flush();
   }
 
-  /** The client has read what kept the next request waiting. */
+  /** Continues with the next request once the client has read the earlier responses. */
   @Override
   public void channelWritabilityChanged(ChannelHandlerContext context) {
     if (context.channel().isWritable()) {
@@ -131,10 +131,10 @@ public final class Http1Connection extends ChannelInboundHandlerAdapter {
     BrokenConnection.hangUp(context, cause);
   }
 
-  /** Hands over what has arrived, until a request is not whole or its answer takes time. */
+  /** Dispatches buffered requests, until one is incomplete or its response is asynchronous. */
   private void advance(ChannelHandlerContext context) {
     if (advancing) {
-      return; // the response was sent while its request was dispatched, below
+      return; // the response was sent synchronously, within the loop below
     }
     advancing = true;
     try {
@@ -156,13 +156,13 @@ public final class Http1Connection extends ChannelInboundHandlerAdapter {
     boolean unread = !context.channel().isWritable();
     context.channel().config().setAutoRead(inbox.isEmpty() || (!answering && !unread));
     if (unread) {
-      timer.arrived(); // it is not the client's request that is late
+      timer.arrived(); // the server is not reading, so the request cannot be late
     } else if (!answering && (head != null || !inbox.isEmpty())) {
       timer.start(context);
     }
   }
 
-  /** Whether a request was whole. */
+  /** Parses the next request, and returns whether it was complete and has been dispatched. */
   private boolean arrive(ChannelHandlerContext context) throws BadRequest {
     boolean begins = head == null;
     if (begins) {
@@ -188,7 +188,7 @@ public final class Http1Connection extends ChannelInboundHandlerAdapter {
     return true;
   }
 
-  /** If the client may not make this request, it need not send the body. */
+  /** Checks access before a large body is read, so that an unauthorized client need not send it. */
   private void checkAccess(ChannelHandlerContext context, RequestHead requestHead) throws BadRequest {
     var request = request(context, requestHead, new byte[0]);
     answering = true;
@@ -239,7 +239,7 @@ public final class Http1Connection extends ChannelInboundHandlerAdapter {
     }
   }
 
-  /** What the client sends after this cannot be understood. */
+  /** Sends an error and closes the connection, because the following bytes cannot be parsed. */
   private void refuse(ChannelHandlerContext context, Answer answer) {
     timer.arrived();
     closing = true;
@@ -247,12 +247,12 @@ public final class Http1Connection extends ChannelInboundHandlerAdapter {
     LingeringClose.close(context);
   }
 
-  /** Runs {@code then} when the client leaves before the request that was handed over is answered. */
+  /** Runs {@code then} if the client disconnects before the current request has its response. */
   void runOnDisconnect(Runnable then) {
     openAnswer.onDisconnect(then);
   }
 
-  /** The answer to the request that was handed over. */
+  /** Writes the complete response to the current request. */
   void answered(ChannelHandlerContext context, RequestHead request, Answer answer) {
     closing |= checkingAccess || !request.keepsAlive();
     writer.write(context, answer, request, closing);
@@ -262,7 +262,7 @@ public final class Http1Connection extends ChannelInboundHandlerAdapter {
     proceed(context);
   }
 
-  /** The answer's head leaves; its pieces follow. */
+  /** Writes the head of a streamed response. */
   void streamed(ChannelHandlerContext context, RequestHead request, Answer answer, LoopStream pieces, boolean finite) {
     if (!context.channel().isActive() || (draining && !finite)) {
       var _ = context.close();
@@ -276,13 +276,13 @@ public final class Http1Connection extends ChannelInboundHandlerAdapter {
     writer.begin(context, answer, request, closing);
   }
 
-  /** The last piece of a stream has been written, and what ends it. */
+  /** Continues after the end of a streamed response has been written. */
   void ended(ChannelHandlerContext context) {
     proceed(context);
     context.flush();
   }
 
-  /** Takes the next request, or closes the connection once all has left that was written. */
+  /** Continues with the next request, or closes the connection once everything written has been sent. */
   private void proceed(ChannelHandlerContext context) {
     openAnswer.ended();
     answering = false;

@@ -41,7 +41,7 @@ record Http1Outlet(ChannelHandlerContext context, RequestHead request, Runnable 
     var _ = context.close();
   }
 
-  /** A chunk, and the end. */
+  /** Encodes a whole body as one chunk and the terminating chunk. */
   static ByteBuf onlyChunk(byte[] piece) {
     return Unpooled.wrappedBuffer(chunk(piece), Unpooled.wrappedBuffer(LAST_CHUNK));
   }

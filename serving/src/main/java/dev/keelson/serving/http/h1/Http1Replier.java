@@ -12,7 +12,7 @@ import java.util.concurrent.RejectedExecutionException;
 
 /** Sends the response of one HTTP/1.1 request, from any thread. */
 record Http1Replier(Http1Connection connection, ChannelHandlerContext context, RequestHead request) implements Replier {
-  /** From the loop itself it leaves with the turn's other answers. */
+  /** On the event loop, the response is flushed together with the others of the same read. */
   @Override
   public void reply(Answer answer) {
     if (context.executor().inEventLoop()) {

@@ -19,7 +19,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * An HTTP/1.1 connection after 101 Switching Protocols. It reads from the socket only on demand, so {@code arrived}
- * holds at most one read.
+ * holds at most one read. The event loop fills that queue; one blocking thread reads and one writes.
  */
 final class Http1Tunnel extends ChannelInboundHandlerAdapter implements Tunnel {
   private static final byte[] END = {};
@@ -46,7 +46,7 @@ final class Http1Tunnel extends ChannelInboundHandlerAdapter implements Tunnel {
     }
   }
 
-  /** The client has gone. */
+  /** Ends the input stream. */
   void left() {
     arrived.add(END);
   }
@@ -80,7 +80,7 @@ final class Http1Tunnel extends ChannelInboundHandlerAdapter implements Tunnel {
     return new Output();
   }
 
-  /** A closed socket answers any further byte, such as a ping, with a reset, and discards what it has not sent. */
+  /** Keeps the socket open until the client closes it, because a late ping would cause a reset and lose data. */
   @Override
   public void close() {
     if (closed.getAndSet(true)) {
@@ -101,7 +101,7 @@ final class Http1Tunnel extends ChannelInboundHandlerAdapter implements Tunnel {
     }
   }
 
-  /** Owned by its reader. */
+  /** Only the reading thread uses it. */
   private final class Input extends InputStream {
     private byte[] piece = END;
     private int next;

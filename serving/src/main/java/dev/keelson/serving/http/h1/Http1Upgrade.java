@@ -6,10 +6,7 @@ import dev.keelson.serving.http.h1.syntax.Inbox;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;
 
-/**
- * Answers 101 Switching Protocols, and replaces the HTTP handler of the connection. What was read ahead goes to its
- * successor. Event loop only.
- */
+/** Sends 101 Switching Protocols on the event loop, and hands the connection and its unread bytes to a new handler. */
 record Http1Upgrade(Inbox inbox, Http1Writer writer, RequestMemory requestMemory) {
   /** From here on, the socket is read when the tunnel asks for data. */
   void toTunnel(ChannelHandlerContext context, Answer answer, Http1Tunnel tunnel) {

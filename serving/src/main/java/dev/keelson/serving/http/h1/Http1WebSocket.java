@@ -42,7 +42,7 @@ final class Http1WebSocket extends SimpleChannelInboundHandler<WebSocketFrame> i
   private final TrackedConnection trackedConnection;
   private final LoopStream answers;
   private final Decoder decoder;
-  /** Of a message that comes in several frames; a new one for each, because a used one keeps its memory. */
+  /** Collects the frames of a fragmented message. It is replaced after each message, to free its memory. */
   private ByteArrayOutputStream begun = new ByteArrayOutputStream(0);
   private @Nullable Consumer<byte[]> consumer;
   /** A frame that arrived before a message was requested. Until one is, nothing more is read. */
@@ -77,7 +77,7 @@ final class Http1WebSocket extends SimpleChannelInboundHandler<WebSocketFrame> i
   // ---- from the client
 
   private final class Decoder extends WebSocket13FrameDecoder {
-    /** What an empty frame takes, with its buffer: one read may bring thousands. */
+    /** The memory of an empty frame and its buffer. One read may contain thousands. */
     private static final int FRAME_BYTES = 256;
 
     /** The size of complete frames that have not been requested yet. */
@@ -99,7 +99,7 @@ final class Http1WebSocket extends SimpleChannelInboundHandler<WebSocketFrame> i
       waitingBytes += bytes(frame);
     }
 
-    /** This frame waits no more. */
+    /** Stops counting a frame that has left the queue. */
     void handedOut(WebSocketFrame frame) {
       waitingBytes -= bytes(frame);
     }
@@ -122,7 +122,7 @@ final class Http1WebSocket extends SimpleChannelInboundHandler<WebSocketFrame> i
       var _ = measure(context);
     }
 
-    /** Also for reads that only contain TLS messages, such as new keys, which do not start a message. */
+    /** Also runs after reads that contain only TLS records, such as key updates, which must not start the timer. */
     @Override
     public void channelReadComplete(ChannelHandlerContext context) throws Exception {
       super.channelReadComplete(context);
@@ -134,7 +134,7 @@ final class Http1WebSocket extends SimpleChannelInboundHandler<WebSocketFrame> i
    * Counts the memory of a message like that of any other request, from its first byte until the next message is
    * requested. An incomplete message must arrive within the same time as a request, while it is read.
    *
-   * @return false if the limit is exceeded; then the client has got an error
+   * @return false if the limit is exceeded; the connection is then closed with an error
    */
   private boolean measure(ChannelHandlerContext context) {
     int bytes = decoder.heldBytes() + begun.size();
@@ -169,7 +169,7 @@ final class Http1WebSocket extends SimpleChannelInboundHandler<WebSocketFrame> i
     decoder.handedOut(frame);
     switch (frame) {
       case CloseWebSocketFrame close -> echoClose(close.retain());
-      // Read on once the answer has left: else a client that reads none would fill the memory with them.
+      // Read on only after the pong is sent, or a client that never reads would fill the memory with pongs.
       case PingWebSocketFrame ping ->
           channel.writeAndFlush(new PongWebSocketFrame(ping.content().retain())).addListener(_ -> readOn());
       case PongWebSocketFrame _ -> readOn();
@@ -182,7 +182,7 @@ final class Http1WebSocket extends SimpleChannelInboundHandler<WebSocketFrame> i
     }
   }
 
-  /** After this frame: what is asked for while a read is being handed out counts as a part of it. */
+  /** Requests the next read in a separate task, because a request made during a read counts as part of that read. */
   private void readOn() {
     channel.eventLoop().execute(channel::read);
   }
@@ -211,7 +211,7 @@ final class Http1WebSocket extends SimpleChannelInboundHandler<WebSocketFrame> i
     }
   }
 
-  /** The client has gone. */
+  /** Releases the memory after the client has disconnected. */
   void left() {
     requestMemory.release();
     if (early != null) {

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * event loops.
  */
 public final class Http1Writer {
-  /** To copy more into one buffer costs more than a second one. */
+  /** A larger body is cheaper to send as a second buffer than to copy behind the head. */
   private static final int BODY_BYTES_COPIED_MAX = 16 << 10;
 
   private static final byte[] CONTINUE = "HTTP/1.1 100 Continue\r\n\r\n".getBytes(StandardCharsets.US_ASCII);
@@ -32,12 +32,12 @@ public final class Http1Writer {
     return Unpooled.wrappedBuffer(CONTINUE);
   }
 
-  /** When everything has left that was written. */
+  /** Closes the connection once everything written has been sent. */
   static void close(ChannelHandlerContext context) {
     context.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(ChannelFutureListener.CLOSE);
   }
 
-  /** The head of an answer whose body follows in pieces; for a client of HTTP/1.0 its end is the connection's. */
+  /** Writes the head of a streamed response. For an HTTP/1.0 client, closing the connection ends the body. */
   void begin(ChannelHandlerContext context, Answer answer, RequestHead request, boolean closing) {
     var head = head(answer).line(date.now().line());
     if (closing) {
@@ -49,7 +49,7 @@ public final class Http1Writer {
     var _ = context.writeAndFlush(head.end(context.alloc(), NOTHING), context.voidPromise());
   }
 
-  /** 101 has neither date nor length. */
+  /** Writes a 101 response, which has neither Date nor Content-Length. */
   void upgrade(ChannelHandlerContext context, Answer answer) {
     var head = head(answer);
     var _ = context.writeAndFlush(head.end(context.alloc(), NOTHING), context.voidPromise());
@@ -73,7 +73,7 @@ public final class Http1Writer {
   void write(ChannelHandlerContext context, Answer answer, @Nullable RequestHead request, boolean closing) {
     var head = head(answer);
     var body = answer.body();
-    if (request != null) { // as Go's server, which has no time for what is no request
+    if (request != null) { // like Go's server, omit the date for an invalid request
       head.line(date.now().line());
     }
     boolean chunked = !answer.isCounted() && request != null && Http1Outlet.isChunked(request);

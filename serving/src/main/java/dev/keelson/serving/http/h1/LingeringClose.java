@@ -20,7 +20,7 @@ final class LingeringClose extends ChannelInboundHandlerAdapter {
 
   private LingeringClose() {}
 
-  /** To be called by the handler that has written the last answer; it reads nothing any more. */
+  /** Starts a lingering close after the last response. The calling handler receives no more data. */
   static void close(ChannelHandlerContext context) {
     if (!context.channel().isActive()) {
       return; // the client cannot receive the response any more, and the pipeline is empty

@@ -3,7 +3,7 @@ package dev.keelson.serving.http.h1;
 import dev.keelson.serving.http.LoopStream;
 import org.jspecify.annotations.Nullable;
 
-/** The answer that a client waits for or reads: who is notified when it leaves before the end. Event loop only. */
+/** Notifies the handler of the current response if its client disconnects. Only the connection's event loop uses it. */
 final class OpenAnswer {
   private @Nullable LoopStream stream;
   private @Nullable Runnable disconnected;
@@ -13,7 +13,6 @@ final class OpenAnswer {
     disconnected = then;
   }
 
-  /** The answer has begun, and comes in pieces. */
   void streamed(LoopStream pieces, boolean endsByItself) {
     stream = pieces;
     finite = endsByItself;

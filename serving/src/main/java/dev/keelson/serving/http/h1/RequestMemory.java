@@ -5,9 +5,7 @@ import dev.keelson.serving.http.h2.HeadSize;
 import dev.keelson.serving.http.h2.RequestBudget;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Counts the memory that the requests of one HTTP/1.1 connection use, as part of the server's budget. Event loop only.
- */
+/** Charges the requests of one HTTP/1.1 connection to the server's memory budget. Only its event loop uses it. */
 final class RequestMemory {
   private final RequestBudget budget;
   private long underWay;
@@ -17,7 +15,7 @@ final class RequestMemory {
     this.budget = budget;
   }
 
-  /** Such a request waits for its answer, or for the end of it. */
+  /** Records the size of a request whose response is pending or being streamed. */
   void asked(RequestHead head, int bodyBytes) {
     underWay = headBytes(head) + bodyBytes;
   }
@@ -27,15 +25,16 @@ final class RequestMemory {
   }
 
   /**
-   * Counts it with what is still arriving. Most requests are answered in the turn that read them, and cost nothing.
+   * Charges the pending request and the bytes of the next one. Most requests are answered during their read, and cost
+   * nothing.
    *
-   * @return false when that is too much
+   * @return false if the budget is exceeded
    */
   boolean count(@Nullable RequestHead begun, long arrivedBytes) {
     return count(underWay + (begun == null ? 0 : headBytes(begun)) + arrivedBytes);
   }
 
-  /** The connection is gone, or is no concern of HTTP any more. */
+  /** Releases everything, after the connection has closed or become a tunnel. */
   void release() {
     underWay = 0;
     var _ = count(0);

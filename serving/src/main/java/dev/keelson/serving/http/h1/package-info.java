@@ -1,7 +1,7 @@
 /**
- * HTTP/1.1 connections: requests one after the other, and upgrades to WebSocket or to a plain stream.
+ * Serves HTTP/1.1 connections, one request at a time, and their upgrades to WebSocket or to a plain stream.
  *
- * <p>Enter at {@link dev.keelson.serving.http.h1.Http1Connection}. The connection's event loop owns everything here.
+ * <p>Start at {@link dev.keelson.serving.http.h1.Http1Connection}. The connection's event loop owns everything here.
  *
  * <p>Must not know: what requests mean, other connections.
  */

@@ -25,21 +25,23 @@ public final class ConnectionBudget {
   private boolean taking;
   private boolean closed;
 
-  /** @param begun runs when something unfinished is here, at least when before there was nothing */
+  /**
+   * @param begun runs when an incomplete request appears, at least if there was none before
+   */
   ConnectionBudget(RequestBudget requestBudget, OutboxBudget outboxBudget, Runnable begun) {
     this.outboxBudget = outboxBudget;
     this.requestBudget = requestBudget;
     this.begun = begun;
   }
 
-  /** Some stream has that many bytes more (or less) to send. Any thread. */
+  /** Adds to the unsent bytes of the connection's streams, or subtracts if negative. Thread-safe. */
   public void outbox(long moreBytes) {
     if (outboxBytes.getAndAdd(moreBytes) > CLOSED / 2) {
       outboxBudget.add(moreBytes);
     }
   }
 
-  /** Whether a stream with so many bytes to send may add to them. Each may have a small share, whatever others have. */
+  /** Whether a stream with this many unsent bytes may send more. Every stream is guaranteed a small share. */
   public boolean isWritable(long ownBytes) {
     return ownBytes < Http2Limits.STREAM_OUTBOX_SHARE_BYTES
         || (outboxBytes.get() < Http2Limits.CONNECTION_OUTBOX_BYTES_MAX && outboxBudget.hasRoom());
@@ -51,7 +53,7 @@ public final class ConnectionBudget {
         && ownBytesBefore - fewer < Http2Limits.STREAM_OUTBOX_SHARE_BYTES;
   }
 
-  /** Runs {@code step}, which takes a request, once the client has read enough of what it was answered before. */
+  /** Runs {@code step}, which starts a request, once the client has read enough of the earlier responses. */
   public void whenAnswersAreRead(Runnable step) {
     if (answersAreRead()) {
       step.run();
@@ -60,16 +62,16 @@ public final class ConnectionBudget {
     }
   }
 
-  /** An answer waits for the client. */
+  /** Counts a response that the client has not read yet. */
   public void answered(long bytes) {
     answerBytes += bytes;
   }
 
-  /** Must be called when it was sent or is no longer needed. */
+  /** Stops counting a response. Must be called when it has been sent or dropped. */
   public void answerRead(long bytes) {
     answerBytes -= bytes;
     if (taking) {
-      return; // a request that was taken below has ended at once
+      return; // a request started by the loop below has completed synchronously
     }
     taking = true;
     while (!waiting.isEmpty() && answersAreRead()) {
@@ -78,7 +80,7 @@ public final class ConnectionBudget {
     taking = false;
   }
 
-  /** Takes in {@code moreBytes} (or gives them back) of something that is not complete; false when that is too much. */
+  /** Adds to the bytes of incomplete requests, or subtracts if negative. Returns false if a limit is exceeded. */
   public boolean unfinished(long moreBytes) {
     if (closed) {
       return true;
@@ -92,9 +94,9 @@ public final class ConnectionBudget {
   }
 
   /**
-   * Takes a place in the queue of all connections for memory that a large message needs.
+   * Requests memory for a large message from the queue that all connections share.
    *
-   * @param later runs when it is granted, on any thread; not if that is so at once
+   * @param later runs on any thread when the memory is granted, unless it is granted at once
    */
   public ReservationQueue.Reservation reserve(long bytes, Runnable later) {
     begun.run();
@@ -110,7 +112,7 @@ public final class ConnectionBudget {
     return unfinishedBytes > 0 || requestBudget.large().isUsedBy(largeRequests);
   }
 
-  /** The connection is gone, and all that it held. */
+  /** Returns everything to the server's budgets after the connection has closed. */
   void close() {
     if (!closed) {
       outboxBudget.add(-outboxBytes.getAndAdd(CLOSED));

@@ -11,7 +11,7 @@ import io.netty.handler.codec.http2.Http2Stream;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Passes each frame to the reader of its stream. */
+/** Passes each frame to the reader of its stream. Only the connection's event loop uses it. */
 final class Frames extends Http2FrameAdapter {
   private final Session session;
   private final StreamRouter router;

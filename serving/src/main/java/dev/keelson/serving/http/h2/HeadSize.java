@@ -3,18 +3,18 @@ package dev.keelson.serving.http.h2;
 import io.netty.handler.codec.http2.Http2Headers;
 
 /**
- * The memory that the head of a request uses.
+ * The bytes that the head of a request is charged to the memory budget.
  *
- * @param waiting while the rest of the request is to come: a stranger could open any number
- * @param served while it is answered
+ * @param waiting the charge while the body is incomplete; never zero, because a client could open any number of streams
+ * @param served the charge while the request is being handled
  */
 public record HeadSize(int waiting, int served) {
-  /** Most heads are much smaller. Up to this a request costs the same whatever its head, and nothing once served. */
+  /** Heads up to this size, which is most of them, are charged this much while waiting and nothing afterwards. */
   private static final int USUAL_BYTES = 2 << 10;
-  /** Of a field beside its text (RFC 9113, section 10.5.1). */
+  /** The overhead of a header field (RFC 9113, section 10.5.1). */
   private static final int FIELD_BYTES = 32;
 
-  /** Of a head that takes so much memory. */
+  /** Returns the charges for a head of this size. */
   public static HeadSize of(int bytes) {
     return new HeadSize(Math.max(USUAL_BYTES, bytes), bytes <= USUAL_BYTES ? 0 : bytes);
   }

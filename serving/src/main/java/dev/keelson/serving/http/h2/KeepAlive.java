@@ -6,7 +6,7 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Pings an idle client, and closes the connection if it does not respond. */
+/** Pings an idle client, and closes the connection if it does not respond. Only its event loop uses it. */
 final class KeepAlive {
   private final ChannelHandlerContext context;
   private final Runnable ping;
@@ -37,7 +37,6 @@ final class KeepAlive {
     }
   }
 
-  /** Anything at all came in. */
   void received() {
     receivedNanos = now();
     waiting = false;

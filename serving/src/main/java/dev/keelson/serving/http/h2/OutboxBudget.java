@@ -3,8 +3,8 @@ package dev.keelson.serving.http.h2;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Counts what the streams of all connections have waiting for their clients. Above its limit, senders are asked to wait
- * early. That costs a slow watcher nothing, while too much unread data would cost it its connection. Any thread.
+ * Counts the unsent bytes of the streams of all connections. Above its limit, senders must wait early. Waiting does not
+ * harm a slow watcher, whereas too much unread data would get its connection closed. Thread-safe.
  */
 public final class OutboxBudget {
   private final AtomicLong bytes = new AtomicLong();

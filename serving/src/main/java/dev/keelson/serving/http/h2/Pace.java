@@ -1,9 +1,6 @@
 package dev.keelson.serving.http.h2;
 
-/**
- * Checks whether a client continues to send a message that it has started. Slow connections are fine, stalled ones are
- * not.
- */
+/** Detects a client that stalls in the middle of a message. Only the connection's event loop uses it. */
 public final class Pace {
   /** A tenth of the bandwidth of the slowest connections in practice. */
   private static final long BYTES_PER_SECOND_MIN = 1 << 10;
@@ -12,7 +9,6 @@ public final class Pace {
   private long sinceNanos;
   private long bytes;
 
-  /** From now on it counts. */
   public void begin(long nowNanos) {
     sinceNanos = nowNanos;
     bytes = 0;
@@ -23,9 +19,10 @@ public final class Pace {
   }
 
   /**
-   * Whether it started before that time and has received too little since. If not, the measurement starts again.
+   * Whether the measurement began before {@code beforeNanos} and too little has arrived since. A client that is fast
+   * enough starts a new measurement.
    *
-   * @param scarce whether memory is too short for slow clients
+   * @param scarce whether the server is short of memory, which makes every rate too slow
    */
   public boolean isLate(long nowNanos, long beforeNanos, boolean scarce) {
     long tookNanos = nowNanos - sinceNanos;

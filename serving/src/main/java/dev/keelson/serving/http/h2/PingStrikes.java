@@ -1,9 +1,6 @@
 package dev.keelson.serving.http.h2;
 
-/**
- * Counts pings that arrive too early, like grpc-go: sending anything resets the count, and two strikes are forgiven
- * (gRFC A8).
- */
+/** Counts early pings on the event loop, like grpc-go (gRFC A8): sending resets the count, and two are forgiven. */
 final class PingStrikes {
   static final int STRIKES_MAX = 2;
 
@@ -17,12 +14,12 @@ final class PingStrikes {
     this.intervalNanosMin = intervalNanosMin;
   }
 
-  /** Headers or data went out. */
+  /** Records that headers or data were sent. */
   void sent() {
     sentSince = true;
   }
 
-  /** A ping came in. True when it was one too many. */
+  /** Records a ping, and returns whether the client has exceeded the limit. */
   boolean pinged(long nowNanos) {
     boolean early = anyPing && !sentSince && nowNanos - lastPingNanos < intervalNanosMin;
     strikes = sentSince ? 0 : early ? strikes + 1 : strikes;

@@ -4,12 +4,12 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Limits the memory of all requests of a server that are not answered yet: heads, bodies and messages, complete or not.
- * Clients are not authenticated by then, so it protects the server from anybody. Any thread.
+ * Clients are not authenticated at that point, so the limit applies to all of them. Thread-safe.
  *
  * <p>The last quarter is reserved for connections that use little, so others are served even while some fill the rest.
  */
 public final class RequestBudget {
-  /** A head, or many times the usual request. */
+  /** The usage up to which a connection may use the reserve. It fits a head, or many typical requests. */
   static final long SMALL_BYTES = 64L << 10;
 
   private final AtomicLong bytes = new AtomicLong();
@@ -21,15 +21,15 @@ public final class RequestBudget {
     this.large = new ReservationQueue(Math.min(bytesMax / 2, Http2Limits.ADMITTED_BYTES_MAX));
   }
 
-  /** For messages that are large: they wait for memory, and do not count here once they have it. */
+  /** Returns the queue in which large messages wait for memory. Its reservations do not count in this budget. */
   ReservationQueue large() {
     return large;
   }
 
   /**
-   * Adds {@code more} bytes, or subtracts them; they count in any case.
+   * Adds {@code more} bytes, or subtracts if negative. They are counted even if the result is false.
    *
-   * @param own what the connection uses including them
+   * @param own the connection's total, including these bytes
    * @return false if that is too much, and the caller must release them
    */
   public boolean take(long more, long own) {
@@ -42,7 +42,7 @@ public final class RequestBudget {
     return bytes.get() > bytesMax / 2;
   }
 
-  /** For tests and the curious. */
+  /** Returns the bytes in use, for tests. */
   public long held() {
     return bytes.get();
   }

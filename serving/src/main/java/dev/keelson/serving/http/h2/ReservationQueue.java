@@ -6,29 +6,27 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Memory for large requests: first come, first served, and for the whole of one at a time. So whoever was let in can
- * send the rest. If it were taken as bytes arrive, the beginnings of many requests could fill it, and none would ever
- * end.
- * Any thread.
+ * Reserves memory for large requests, in FIFO order and for a whole request at once. If memory were taken as bytes
+ * arrive, many partial requests could use it up and none would complete. Thread-safe.
  *
- * <p>One connection gets half of it, so that others need not wait for all that it sends. One request may always go on,
- * however large.
+ * <p>One connection gets at most half, so that it cannot make all others wait. A request is always granted if it is the
+ * only one, however large.
  */
 public final class ReservationQueue {
   private final long bytesMax;
   private final Set<Reservation> waiting = new LinkedHashSet<>();
   private long bytes;
-  /** Whether somebody waits for memory that others have, not for his own connection's. */
+  /** Whether a request waits because the total limit is reached. */
   private boolean full;
 
   ReservationQueue(long bytesMax) {
     this.bytesMax = bytesMax;
   }
 
-  /** What a connection has. Guarded by the queue. */
+  /** The memory reserved by one connection. Guarded by the queue. */
   static final class Share {
     private long bytes;
-    /** Whether somebody waits for memory that his own connection has. Small ones behind him would always pass. */
+    /** Whether a request waits because of this connection's limit. Smaller ones must not overtake it. */
     private boolean full;
   }
 
@@ -51,7 +49,7 @@ public final class ReservationQueue {
       }
     }
 
-    /** Leaves memory or place to others. To be called once. */
+    /** Releases the memory, or leaves the queue. Call it once. */
     public void release() {
       leave(this).forEach(next -> next.later.run());
     }
@@ -71,7 +69,9 @@ public final class ReservationQueue {
     }
   }
 
-  /** @param later runs when the memory is granted, on any thread; not if that is so at once */
+  /**
+   * @param later runs on any thread when the memory is granted, unless it is granted at once
+   */
   synchronized Reservation reserve(Share share, long size, Runnable later) {
     var reservation = new Reservation(share, size, later);
     if (!admit(reservation)) {
@@ -80,7 +80,7 @@ public final class ReservationQueue {
     return reservation;
   }
 
-  /** Grants the memory if it is there, and nobody waits for it who came before. */
+  /** Grants the memory if it is free and no earlier request waits for it. */
   private boolean admit(Reservation reservation) {
     var share = reservation.share;
     if (!full) {

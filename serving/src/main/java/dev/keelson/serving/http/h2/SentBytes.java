@@ -3,10 +3,7 @@ package dev.keelson.serving.http.h2;
 import io.netty.handler.codec.http2.Http2Exception;
 import io.netty.handler.codec.http2.StreamByteDistributor;
 
-/**
- * Notifies when data is really sent, which may be later than it was written because of flow control. Clients that
- * measure their bandwidth send a ping for each piece of data.
- */
+/** Resets the ping strikes when data is actually sent, because clients that measure bandwidth ping for each piece. */
 record SentBytes(StreamByteDistributor shares, PingStrikes strikes) implements StreamByteDistributor {
   @Override
   public void updateStreamableBytes(StreamState state) {

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One HTTP/2 connection: incoming frames arrive through {@link Frames}, outgoing ones are written by the methods here,
- * and flushed once per iteration of the event loop.
+ * and flushed once per iteration of the event loop. That loop owns all state.
  */
 public final class Session extends Http2ConnectionHandler {
   private static final long KEEPALIVE_PING = 0x6b_65_65_6c_73_6f_6e_21L;
@@ -53,7 +53,7 @@ public final class Session extends Http2ConnectionHandler {
     decoder.frameListener(frames);
   }
 
-  /** Ends streams without an end of their own, sends GOAWAY, and closes the connection when all calls have ended. */
+  /** Ends endless streams, sends GOAWAY, and closes the connection when all calls have ended. */
   public void drain(Duration grace) throws Exception {
     gracefulShutdownTimeoutMillis(grace.toMillis());
     connection().forEachActiveStream(stream -> {
@@ -103,7 +103,7 @@ public final class Session extends Http2ConnectionHandler {
     budget.close();
   }
 
-  /** One timer for all requests of a connection: most are whole before it would be set. */
+  /** Starts the timer that all requests of the connection share. Most requests arrive whole, and never need it. */
   private void sweepLater() {
     if (sweep == null) {
       long nanos = limits.arrivalMax().toNanos();
@@ -111,7 +111,7 @@ public final class Session extends Http2ConnectionHandler {
     }
   }
 
-  /** Ends what began before the timer was set and has not arrived since. */
+  /** Fails the requests that began before the timer was set and are arriving too slowly. */
   private void sweep() {
     sweep = null;
     long before = context().executor().ticker().nanoTime() - limits.arrivalMax().toNanos();
@@ -158,7 +158,7 @@ public final class Session extends Http2ConnectionHandler {
         .addListener(_ -> unsentBytes.setRelease(unsentBytes.getPlain() - bytes));
   }
 
-  /** Data of answers that the socket has not taken, most of it because the client's window is shut. Any thread. */
+  /** Returns the response bytes not yet written to the socket, mostly because of flow control. Thread-safe. */
   public long unsentBytes() {
     return unsentBytes.getAcquire();
   }
@@ -180,13 +180,13 @@ public final class Session extends Http2ConnectionHandler {
     }
   }
 
-  /** As {@link #consumed} for the connection, while the stream's own window stays shut by so much. */
+  /** Renews the connection's window by these bytes, but not the stream's. */
   void withhold(Http2Stream stream, int bytes) {
     setWindow(stream, windows().initialWindowSize(stream) - bytes);
     consumed(stream, bytes);
   }
 
-  /** Lets the client send much on that stream, whatever was withheld before. */
+  /** Raises the stream's window to its full size, which also returns the withheld bytes. */
   void widen(Http2Stream stream) {
     setWindow(stream, Http2Limits.STREAM_WINDOW_BYTES_ADMITTED);
   }
@@ -207,7 +207,7 @@ public final class Session extends Http2ConnectionHandler {
     return connection().local().flowController();
   }
 
-  /** The client pinged; Netty has answered. */
+  /** Counts a ping that Netty has already acknowledged, and closes the connection after too many. */
   void pinged() {
     if (!strikes.pinged(context().executor().ticker().nanoTime())) {
       return;
@@ -219,7 +219,7 @@ public final class Session extends Http2ConnectionHandler {
     context().flush();
   }
 
-  /** Past Netty's own wait for the streams. */
+  /** Closes the connection without Netty's wait for open streams. */
   private void hangUp() {
     var _ = context().close();
   }

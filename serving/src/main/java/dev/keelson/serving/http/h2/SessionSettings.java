@@ -7,7 +7,7 @@ import java.util.function.BooleanSupplier;
  * Settings of HTTP/2 connections, and objects that they share.
  *
  * @param arrivalMax how long a request, once begun, may take to arrive
- * @param crowded whether much waits for clients that read slowly
+ * @param crowded whether slow clients have a lot of unread data
  */
 public record SessionSettings(
     long concurrentStreamsMax,

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * iteration of the loop, so that several responses share a system call.
  */
 public final class Stream {
-  /** What a client can send before {@link #widen}. */
+  /** The number of bytes that a client can send before {@link #widen}. */
   public static final int FIRST_BYTES_MAX = Http2Limits.STREAM_WINDOW_BYTES;
 
   private final Session session;
@@ -30,7 +30,7 @@ public final class Stream {
     this.stream = stream;
   }
 
-  /** The owner of this stream. */
+  /** Returns the event loop that owns this stream. */
   public EventLoop loop() {
     return session.context().channel().eventLoop();
   }
@@ -39,12 +39,12 @@ public final class Stream {
     return session.context().alloc();
   }
 
-  /** What this stream and its neighbours hold together. */
+  /** Returns the memory budget that all streams of the connection share. */
   public ConnectionBudget budget() {
     return session.budget();
   }
 
-  /** Whether so much waits for slow clients that nothing should be made ahead. */
+  /** Whether slow clients have so much unread data that no response should be produced in advance. */
   public boolean isCrowded() {
     return session.isCrowded();
   }
@@ -53,18 +53,18 @@ public final class Stream {
     return session.context().channel().remoteAddress();
   }
 
-  /** Empty without a TCP connection. */
+  /** Returns the socket; empty without a TCP connection. */
   public Optional<AcceptedSocket> socket() {
     return AcceptedSocket.of(session.context().channel());
   }
 
-  /** Null without TLS. */
+  /** Returns the TLS session, or null without TLS. */
   public @Nullable SSLSession tlsSession() {
     var tls = session.context().pipeline().get(SslHandler.class);
     return tls == null ? null : tls.engine().getSession();
   }
 
-  /** Monotonic. */
+  /** Returns the time of the event loop's monotonic clock. */
   public long nanos() {
     return loop().ticker().nanoTime();
   }
@@ -83,17 +83,17 @@ public final class Stream {
     session.reset(stream.id(), why);
   }
 
-  /** Gives bytes that came in back to the client's window. */
+  /** Returns received bytes to the flow control windows of the stream and the connection. */
   public void consumed(int bytes) {
     session.consumed(stream, bytes);
   }
 
-  /** Gives bytes that came in back to other streams only: this one's client waits until {@link #widen}. */
+  /** Returns received bytes to the connection's window only, so this stream stalls until {@link #widen}. */
   public void withhold(int bytes) {
     session.withhold(stream, bytes);
   }
 
-  /** The client may send on, and more at a time than in the beginning. */
+  /** Raises the stream's window from its initial to its full size. */
   public void widen() {
     session.widen(stream);
   }

@@ -5,26 +5,24 @@ import io.netty.buffer.ByteBuf;
 /** Receives what a client sends on one stream. Called on the event loop only. */
 public interface StreamReader {
   /**
-   * A piece of the body. {@code piece} is lent for the call. Its bytes count against the client's window until
-   * {@link Stream#consumed} gives them back.
+   * Receives a piece of the body, which is valid only during the call. Its bytes count against the client's window
+   * until {@link Stream#consumed} gives them back.
    *
-   * @param last the client sends nothing after this piece
+   * @param last whether the client sends nothing after this piece
    */
   void received(ByteBuf piece, boolean last);
 
-  /**
-   * The stream has ended, for whatever reason: both sides said all, one of them reset it, or the connection is gone.
-   */
+  /** Reports that the stream has ended: normally, by a reset, or with its connection. */
   void closed();
 
   /**
-   * Ends the stream when the client began something before that time and has not sent the rest.
+   * Fails the stream if its client is too slow to finish a request.
    *
-   * @param beforeNanos on {@link Stream#nanos}
-   * @param scarce whether streams that wait for a first word are in the way of others
+   * @param beforeNanos a time of {@link Stream#nanos}; requests that began later are not checked
+   * @param scarce whether the server is short of memory, so that streams without a first message fail too
    */
   default void hurry(long beforeNanos, boolean scarce) {}
 
-  /** The server wants to stop: what would go on for ever ends now. */
+  /** Ends the stream if it is endless, because the server is shutting down. */
   void drain();
 }

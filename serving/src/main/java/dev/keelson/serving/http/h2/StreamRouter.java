@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 @FunctionalInterface
 public interface StreamRouter {
   /**
-   * Opens a stream.
+   * Returns the reader of a new stream.
    *
    * @param last whether the request has no body
    * @return null if the stream has been answered and its body is not needed

@@ -66,7 +66,7 @@ final class Http2Exchange implements StreamReader, Replier {
   }
 
   /**
-   * Counts the head. What waits for a body costs something, however little it sends.
+   * Charges the head to the memory budget. A request that waits for its body always has a minimum charge.
    *
    * @param last whether there is no body
    */
@@ -105,7 +105,7 @@ final class Http2Exchange implements StreamReader, Replier {
     }
     body.writeBytes(ByteBufUtil.getBytes(piece));
     if (checkingAccess) {
-      return; // what follows is decided there
+      return; // admitted() continues
     }
     if (last) {
       handle();
@@ -114,10 +114,7 @@ final class Http2Exchange implements StreamReader, Replier {
     }
   }
 
-  /**
-   * If the client may not make this request, it need not send the body: until that is known, its flow control window
-   * stays closed.
-   */
+  /** Checks access before a large body is read. The stream's window is not renewed meanwhile. */
   private void checkAccess() {
     checkingAccess = true;
     call(new byte[0]).ifPresent(call -> call.checkAccessBy(handler, () -> later(this::admitted)));
@@ -157,7 +154,7 @@ final class Http2Exchange implements StreamReader, Replier {
     }
   }
 
-  /** Every request ends by itself, but for answers without end. */
+  /** Resets an endless response. Other requests end by themselves. */
   @Override
   public void drain() {
     draining = true;
@@ -166,7 +163,7 @@ final class Http2Exchange implements StreamReader, Replier {
     }
   }
 
-  /** A client that does not read its answers gets no more of them. */
+  /** Runs the handler once the client has read enough of the earlier responses. */
   private void handle() {
     stream.budget().whenAnswersAreRead(() -> {
       if (!over) {
@@ -175,7 +172,7 @@ final class Http2Exchange implements StreamReader, Replier {
     });
   }
 
-  /** The answer need not wait for the rest of the body; what comes of it is dropped. */
+  /** Rejects a body that is too large at once, and drops the rest of it. */
   private void refuseBody() {
     refused = true;
     forget();

@@ -6,7 +6,7 @@ import io.netty.handler.codec.http2.DefaultHttp2Headers;
 import io.netty.handler.codec.http2.Http2Headers;
 import java.util.Locale;
 
-/** The headers of an answer as HTTP/2 has them: status among them, names in small letters. */
+/** Converts the status and headers of a response to HTTP/2 headers, whose names are in lower case. */
 final class Http2ResponseHeaders {
   private Http2ResponseHeaders() {}
 
@@ -15,7 +15,7 @@ final class Http2ResponseHeaders {
     return answer.isCounted() ? headers.setInt(HttpHeaderNames.CONTENT_LENGTH, answer.body().length) : headers;
   }
 
-  /** Of an answer whose body follows in pieces. */
+  /** Returns the headers without a Content-Length, for a streamed response. */
   static Http2Headers ofStream(Answer answer) {
     var headers = new DefaultHttp2Headers(false).status(Integer.toString(answer.status()));
     answer.headers().forEach(header -> headers.add(header.name().toLowerCase(Locale.ROOT), header.value()));

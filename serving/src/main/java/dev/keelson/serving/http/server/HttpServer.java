@@ -17,7 +17,10 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/** An HTTP server: gRPC calls go to services, all other requests to an {@link HttpHandler}. */
+/**
+ * An HTTP server: gRPC calls go to services, all other requests to an {@link HttpHandler}. Both run on its event loops,
+ * named "http". Any other thread may drain or close it.
+ */
 public final class HttpServer implements AutoCloseable {
   private static final Duration GRACE = Duration.ofMillis(500);
   private static final Duration LOOPS_END_MAX = Duration.ofSeconds(1);
@@ -38,7 +41,7 @@ public final class HttpServer implements AutoCloseable {
   /**
    * Starts listening.
    *
-   * @param readers where chunked messages are made, which may block
+   * @param readers the executor that produces the chunks of large responses, which may block
    * @throws IOException when an address cannot be bound; the message names the address and the reason
    */
   public static HttpServer open(
@@ -72,7 +75,7 @@ public final class HttpServer implements AutoCloseable {
         .map(UnixDomainSocketAddress.class::cast).map(SocketFile::of);
   }
 
-  /** Those of {@link #listenAddresses} that are reached by TCP. */
+  /** Returns the TCP addresses among {@link #listenAddresses}. */
   public List<InetSocketAddress> addresses() {
     return listenAddresses.stream().map(ListenAddress::address).filter(InetSocketAddress.class::isInstance)
         .map(InetSocketAddress.class::cast).toList();
@@ -80,7 +83,8 @@ public final class HttpServer implements AutoCloseable {
 
   /**
    * Stops accepting, ends endless streams, and gives other requests {@code grace} to end. Up to half of that time is
-   * spent waiting for the first requests of new connections: clients do not repeat those. May be repeated.
+   * spent waiting for the first requests of new connections: clients would not retry those. May be called more than
+   * once.
    */
   public void drain(Duration grace) {
     listeners.close(grace.plus(LOOPS_END_MAX));

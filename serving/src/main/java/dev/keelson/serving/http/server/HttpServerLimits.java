@@ -6,14 +6,14 @@ import java.time.Duration;
 /**
  * Limits of the HTTP server that an operator can change.
  *
- * @param loops threads that serve connections
- * @param messageBytesMax the largest gRPC message taken in
- * @param bodyBytesMax the largest HTTP body taken in
- * @param concurrentStreamsMax per HTTP/2 connection
- * @param streamOutboxBytesMax what a stream may have waiting for a slow client before {@code isReady} turns false
+ * @param loops the number of event loops
+ * @param messageBytesMax the largest accepted gRPC message
+ * @param bodyBytesMax the largest accepted HTTP body
+ * @param concurrentStreamsMax the number of streams per HTTP/2 connection
+ * @param streamOutboxBytesMax the unsent bytes of a stream at which {@code isReady} turns false
  * @param pingIntervalMin more frequent pings of a client are answered with GOAWAY "too_many_pings"
  * @param requestArrivalMax how long a request, once begun, may take to arrive
- * @param totals what all connections may have together
+ * @param totals the limits for all connections together
  */
 public record HttpServerLimits(
     int loops,
@@ -44,7 +44,7 @@ public record HttpServerLimits(
    * Limits for all clients together, which apply before a client can be authenticated.
    *
    * @param connectionsMax above it, connections without a request are closed
-   * @param greetingMax how many of those there may be with TLS
+   * @param greetingMax the number of TLS connections that have not sent a request
    * @param unansweredBytesMax heads, bodies and messages of requests, complete or not
    * @param unreadBytesMax responses that their clients have not read; above it, the slowest connections are closed
    */
@@ -57,7 +57,7 @@ public record HttpServerLimits(
 
     private static final int UNANSWERED_SHARE = 4;
     private static final int UNREAD_SHARE = 4;
-    /** Answers wait in direct memory, which connections need for other things too. */
+    /** Responses wait in direct memory, which connections also need for other things. */
     private static final int UNREAD_SHARE_DIRECT = 2;
 
     private static final int OUTBOX_SHARE = 4;
@@ -71,7 +71,7 @@ public record HttpServerLimits(
           heapBytes / UNANSWERED_SHARE, Math.min(heapBytes / UNREAD_SHARE, directBytes / UNREAD_SHARE_DIRECT));
     }
 
-    /** Streams that hold more together get a small share each, so that they stay below {@link #unreadBytesMax}. */
+    /** Returns the total above which each stream gets only a small share, to stay below {@link #unreadBytesMax}. */
     long outboxBytesMax() {
       return unreadBytesMax / OUTBOX_SHARE;
     }
@@ -81,7 +81,7 @@ public record HttpServerLimits(
     }
   }
 
-  /** The same but for the largest HTTP body. */
+  /** Returns a copy with another limit for HTTP bodies. */
   public HttpServerLimits withBodies(int bytesMax) {
     return new HttpServerLimits(loops, messageBytesMax, bytesMax, concurrentStreamsMax, streamOutboxBytesMax,
         pingIntervalMin, keepAliveInterval, keepAliveTimeout, requestArrivalMax, totals);

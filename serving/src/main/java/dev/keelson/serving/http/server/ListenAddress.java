@@ -9,10 +9,10 @@ import java.util.Optional;
 /**
  * An address to listen on. If both TLS and plain text are allowed, the first bytes of a connection decide.
  *
- * @param address an {@link InetSocketAddress}, whose port 0 means any, or a
- *     {@link java.net.UnixDomainSocketAddress}, whose file is made and removed
- * @param tls empty when only plain text is taken
- * @param plain whether plain text is taken
+ * @param address an {@link InetSocketAddress}, whose port 0 means any, or a {@link java.net.UnixDomainSocketAddress},
+ *     whose file the server creates and removes
+ * @param tls empty when only plain text is accepted
+ * @param plain whether plain text is accepted
  */
 public record ListenAddress(SocketAddress address, Optional<TlsEngines> tls, boolean plain) {
   public ListenAddress {
@@ -21,7 +21,6 @@ public record ListenAddress(SocketAddress address, Optional<TlsEngines> tls, boo
     }
   }
 
-  /** Without TLS. */
   public static List<ListenAddress> plain(List<InetSocketAddress> addresses) {
     return addresses.stream().map(ListenAddress::plain).toList();
   }
@@ -34,7 +33,7 @@ public record ListenAddress(SocketAddress address, Optional<TlsEngines> tls, boo
     return new ListenAddress(address, Optional.of(tls), false);
   }
 
-  /** The same address, for clients of either one. */
+  /** Merges two listeners on the same address, so that it accepts the protocols of both. */
   public ListenAddress and(ListenAddress other) {
     return new ListenAddress(address, tls.or(other::tls), plain || other.plain);
   }

@@ -22,7 +22,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 
-/** The sockets on which a server accepts connections. */
+/** The sockets on which a server accepts connections. Thread-safe. */
 final class Listeners {
   /** Enough to empty a listener's queue. */
   private static final Duration LAST_ACCEPTS = Duration.ofMillis(10);
@@ -59,8 +59,8 @@ final class Listeners {
   }
 
   /**
-   * Closes them all, and returns when the last connections have their pipelines. The kernel resets connections that
-   * are not accepted by then, and they pile up while a loop is busy. So the listeners first move to an idle one.
+   * Closes all listeners, and returns when the last connections have their pipelines. The kernel resets connections
+   * that are not accepted by then, and they pile up while a loop is busy. So the listeners first move to an idle loop.
    * A loop that hangs for longer than {@code limit} closes its listener when it resumes.
    */
   synchronized void close(Duration limit) {

@@ -13,10 +13,7 @@ import io.netty.channel.nio.NioIoHandler;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.util.stream.Collectors;
 
-/**
- * The server's threads and their read buffers. They accept connections too, because a separate thread for that would be
- * idle.
- */
+/** The server's event loops and their buffers. They also accept connections, which saves an idle thread. */
 record Loops(EventLoopGroup group, boolean epoll, ByteBufAllocator memory) {
   static Loops start(int count) {
     boolean epoll = Epoll.isAvailable();
@@ -28,10 +25,7 @@ record Loops(EventLoopGroup group, boolean epoll, ByteBufAllocator memory) {
     return new MultiThreadIoEventLoopGroup(count, new DefaultThreadFactory("http", true), io);
   }
 
-  /**
-   * One arena a loop and small chunks: a member should stay under 400 MB in all. Netty's defaults give each arena
-   * chunks of 4 MiB and keep twice as many arenas as cores.
-   */
+  /** Uses one arena per loop and small chunks, to keep a member under 400 MB, which Netty's defaults would not. */
   private static ByteBufAllocator memory(int arenas) {
     return new PooledByteBufAllocator(
         true,

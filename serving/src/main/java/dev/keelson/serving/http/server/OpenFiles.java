@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** How many files and connections this process may have open. */
+/** Reads this process's limit for open files. */
 final class OpenFiles {
   private static final String LIMIT = "Max open files";
   /** The default limit of Linux. */
@@ -16,11 +16,11 @@ final class OpenFiles {
     try (var limits = Files.lines(Path.of("/proc/self/limits"))) {
       return limits.filter(line -> line.startsWith(LIMIT)).mapToLong(OpenFiles::soft).findFirst().orElse(USUAL_MAX);
     } catch (IOException elsewhere) {
-      return Long.MAX_VALUE; // a system without /proc: what does not fit fails there one by one
+      return Long.MAX_VALUE; // without /proc the limit is unknown
     }
   }
 
-  /** Java has raised it to the hard one when it started. */
+  /** Parses the soft limit, which the JVM has raised to the hard limit at its start. */
   static long soft(String line) {
     var word = line.substring(LIMIT.length()).strip().split(" +", 2)[0];
     return word.equals("unlimited") ? Long.MAX_VALUE : Long.parseLong(word);

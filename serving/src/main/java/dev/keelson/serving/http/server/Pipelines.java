@@ -73,7 +73,7 @@ final class Pipelines {
     return connectionTracker;
   }
 
-  /** Any client; not authenticated yet. */
+  /** Installs the first handlers of a new connection. */
   void open(Channel channel, ListenAddress listenAddress) {
     var timer = new ArrivalTimer(limits.requestArrivalMax(), budget);
     channel.pipeline().addLast(new UnsentData(slow, channel), timer);

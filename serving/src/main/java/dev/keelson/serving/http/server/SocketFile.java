@@ -21,7 +21,7 @@ public record SocketFile(Path path) {
     return new SocketFile(address.getPath());
   }
 
-  /** Removes what a killed server has left there. Whatever else is there stays, and the socket cannot be opened. */
+  /** Removes a stale socket file. Fails if the path is another kind of file, or a server listens on it. */
   public void clear() throws IOException {
     int bytes = path.toString().getBytes(StandardCharsets.UTF_8).length;
     if (bytes > PATH_BYTES_MAX) {
@@ -54,7 +54,7 @@ public record SocketFile(Path path) {
     }
   }
 
-  /** Before the socket is closed, because another server may take its place then. */
+  /** Removes the file. Call it before closing the socket, after which another server may reuse the path. */
   void remove() {
     try {
       Files.deleteIfExists(path);

@@ -10,7 +10,7 @@ import javax.net.ssl.X509ExtendedTrustManager;
 
 /** Accepts every certificate: for callers that verify the other side by other means, or need not verify it. */
 public final class AnyCertificate extends X509ExtendedTrustManager {
-  /** For clients that show no certificate themselves. */
+  /** Returns a context for clients that have no certificate of their own. */
   public static SSLContext context() {
     try {
       var context = SSLContext.getInstance("TLS");

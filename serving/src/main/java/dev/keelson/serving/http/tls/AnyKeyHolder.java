@@ -8,8 +8,8 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedTrustManager;
 
 /**
- * Accepts every client that has the private key of its certificate. Whoever needs the client's name verifies the
- * certificate later. Server certificates are not checked at all.
+ * Accepts every client that has the private key of its certificate. Code that needs the client's name verifies the
+ * certificate later. All server certificates are rejected.
  */
 final class AnyKeyHolder extends X509ExtendedTrustManager {
   private final X509Certificate[] authorities;

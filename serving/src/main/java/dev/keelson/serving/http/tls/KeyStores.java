@@ -13,13 +13,13 @@ import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509ExtendedTrustManager;
 import org.jspecify.annotations.Nullable;
 
-/** Keys and certificates in the form that Java's TLS takes them. They live in memory only. */
+/** Creates key managers and trust managers from keys and certificates in memory. */
 public final class KeyStores {
   private static final char[] NO_PASSWORD = {};
 
   private KeyStores() {}
 
-  /** Shows this chain to peers. */
+  /** Returns key managers that present this chain to peers. */
   public static KeyManager[] presenting(PrivateKey key, List<X509Certificate> chain)
       throws GeneralSecurityException, IOException {
     var store = empty();
@@ -29,7 +29,7 @@ public final class KeyStores {
     return factory.getKeyManagers();
   }
 
-  /** Trusts these authorities only. */
+  /** Returns a trust manager for these CAs only. */
   public static X509ExtendedTrustManager trusting(List<X509Certificate> authorities)
       throws GeneralSecurityException, IOException {
     var store = empty();
@@ -39,7 +39,7 @@ public final class KeyStores {
     return trustManager(store);
   }
 
-  /** Trusts the authorities that Java knows. */
+  /** Returns a trust manager for Java's default CAs. */
   public static X509ExtendedTrustManager trustingDefaults() throws GeneralSecurityException {
     return trustManager(null);
   }

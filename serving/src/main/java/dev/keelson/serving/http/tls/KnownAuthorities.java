@@ -12,7 +12,7 @@ import javax.net.ssl.SSLSession;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.X509ExtendedTrustManager;
 
-/** Accepts what the given authorities have signed. Refusals have the messages of Go, because users search for them. */
+/** Trusts certificates that the given CAs have signed. Errors have Go's messages, because users search for them. */
 public final class KnownAuthorities extends X509ExtendedTrustManager {
   private final X509ExtendedTrustManager verifier;
 
@@ -20,7 +20,6 @@ public final class KnownAuthorities extends X509ExtendedTrustManager {
     this.verifier = verifier;
   }
 
-  /** Trusts these authorities only. */
   public static KnownAuthorities of(List<X509Certificate> authorities) throws IOException, GeneralSecurityException {
     return new KnownAuthorities(KeyStores.trusting(authorities));
   }

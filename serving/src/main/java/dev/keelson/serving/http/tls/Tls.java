@@ -20,7 +20,7 @@ import javax.net.ssl.TrustManager;
  * TLS alert, as in Kubernetes.
  *
  * <p>It uses the JDK's TLS engine directly, because Netty's contexts test themselves and search for other providers,
- * which delays the start by half a second. Any thread; the identity can be replaced while servers are running.
+ * which delays the start by half a second. Thread-safe; the certificate can be replaced while servers are running.
  */
 public final class Tls implements TlsEngines {
   private static final String[] PROTOCOLS = {"TLSv1.3", "TLSv1.2"};
@@ -28,7 +28,7 @@ public final class Tls implements TlsEngines {
   /** ALPN protocols in order of preference. If a client offers none of them, its first bytes decide. */
   private static final List<String> APPLICATIONS = List.of("h2", "http/1.1");
 
-  /** Those with forward secrecy and authenticated encryption, which is what HTTP/2 permits (RFC 9113, 9.2.2). */
+  /** The ciphers with forward secrecy and authenticated encryption, which HTTP/2 requires (RFC 9113, 9.2.2). */
   private static final List<String> CIPHERS = List.of(
       "TLS_AES_128_GCM_SHA256",
       "TLS_AES_256_GCM_SHA384",
@@ -50,11 +50,11 @@ public final class Tls implements TlsEngines {
   }
 
   /**
-   * An identity.
+   * Creates the TLS configuration of a server.
    *
-   * @param chain the server's own certificate first
-   * @param clientAuthorities whose certificates clients are asked for; only a hint to them
-   * @throws SSLException when this makes no identity
+   * @param chain the server's certificates, leaf first
+   * @param clientAuthorities the CAs that the certificate request names; only a hint to clients
+   * @throws SSLException if the key or the chain is invalid
    */
   public static Tls of(PrivateKey key, List<X509Certificate> chain, List<X509Certificate> clientAuthorities)
       throws SSLException {

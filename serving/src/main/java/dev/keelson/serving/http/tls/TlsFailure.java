@@ -29,7 +29,7 @@ public final class TlsFailure {
 
   private TlsFailure() {}
 
-  /** Why a connection could not be made, or ended. */
+  /** Returns Go's message for a failed handshake or connection. */
   public static String text(SSLException failure) {
     for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
       if (cause instanceof CertificateException refused) {
@@ -52,10 +52,10 @@ public final class TlsFailure {
   }
 
   /**
-   * Why a server's certificate was refused. As in Go, its end is reported before a wrong name, and that before an
-   * unknown authority.
+   * Returns Go's message for a rejected server certificate. As in Go, expiry is reported first, then a wrong name, then
+   * an unknown CA.
    *
-   * @param host the name or address that was asked for; empty if any will do
+   * @param host the expected name or address; empty if it is not verified
    */
   public static String ofCertificate(CertificateException refused, X509Certificate certificate, String host) {
     var name = host.isEmpty() || isOutdated(refused) ? Optional.<String>empty() : wrongName(certificate, host);
@@ -79,7 +79,7 @@ public final class TlsFailure {
     return false;
   }
 
-  /** Empty if the certificate is for that host. */
+  /** Describes a mismatch between the certificate and the host; empty if they match. */
   private static Optional<String> wrongName(X509Certificate certificate, String host) {
     var address = address(host);
     var names = names(certificate, address.isPresent() ? IP_ADDRESS : DNS_NAME);
@@ -118,7 +118,7 @@ public final class TlsFailure {
     }
   }
 
-  /** Empty for a name. */
+  /** Parses an IP literal; empty for a host name. */
   private static Optional<InetAddress> address(String host) {
     try {
       return Optional.of(InetAddress.ofLiteral(host));

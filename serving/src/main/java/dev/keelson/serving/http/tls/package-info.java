@@ -1,7 +1,7 @@
 /**
  * TLS contexts of servers and clients.
  *
- * <p>Enter at {@link dev.keelson.serving.http.tls.Tls}. No state.
+ * <p>Start at {@link dev.keelson.serving.http.tls.Tls}. All classes are thread-safe.
  *
  * <p>Must not know: where certificates come from, HTTP.
  */

@@ -6,7 +6,7 @@ import io.netty.handler.codec.http.HttpResponseStatus;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
-/** Writes the head of a response, followed by its body if that is short. One thread. */
+/** Writes the head of a response, followed by its body if that is short. Only one event loop uses an instance. */
 public final class AnswerHead {
   /** Most heads of etcd have some 400 bytes. */
   private static final int FIRST_BYTES = 512;
@@ -54,7 +54,6 @@ public final class AnswerHead {
     return this;
   }
 
-  /** This answer is the connection's last. */
   public AnswerHead closing() {
     return line(CLOSE);
   }
@@ -75,13 +74,13 @@ public final class AnswerHead {
     return this;
   }
 
-  /** The head ends; {@code body} follows at once. */
+  /** Ends the head, and returns it in one buffer with the body. */
   public ByteBuf end(ByteBufAllocator memory, byte[] body) {
     put(LINE_END);
     return memory.ioBuffer(size + body.length).writeBytes(bytes, 0, size).writeBytes(body);
   }
 
-  /** As {@link #end}, with the body as one chunk. */
+  /** Like {@link #end}, with the body as one chunk. */
   public ByteBuf endChunked(ByteBufAllocator memory, byte[] body) {
     put(LINE_END);
     put(ascii(Integer.toHexString(body.length)));
@@ -90,7 +89,7 @@ public final class AnswerHead {
         .writeBytes(bytes, 0, size).writeBytes(body).writeBytes(LAST_CHUNK);
   }
 
-  /** Digits from the last one on. */
+  /** Appends a decimal number without allocating. */
   private void number(int number) {
     ensureCapacity(NUMBER_BYTES_MAX);
     int digits = 1;

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /** The headers of a request, read directly from the buffer. Names are not case-sensitive. */
 public final class Fields {
   private final byte[] bytes;
-  /** Four for each: where name and value begin and end. */
+  /** Four offsets for each header: the start and end of its name, and of its value. */
   private final int[] places;
   private final int used;
 
@@ -19,13 +19,13 @@ public final class Fields {
     this.used = used;
   }
 
-  /** The first of that name. */
+  /** Returns the first value of a header, or null. */
   public @Nullable String first(String name) {
     int at = next(name, 0);
     return at < 0 ? null : value(at);
   }
 
-  /** All of that name, in order. */
+  /** Returns all values of a header, in order. */
   public List<String> all(String name) {
     var values = new ArrayList<String>(1);
     for (int at = next(name, 0); at >= 0; at = next(name, at + 4)) {
@@ -34,7 +34,7 @@ public final class Fields {
     return values;
   }
 
-  /** Each once, as the client wrote it first. */
+  /** Returns the distinct names, as the client first wrote them. */
   public Collection<String> names() {
     var names = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
     for (int at = 0; at < used; at += 4) {
@@ -55,7 +55,7 @@ public final class Fields {
     return count;
   }
 
-  /** Whether the word, in small letters, is in the list that all headers of that name are together. */
+  /** Whether a comma-separated header with this name contains the word, which must be in lower case. */
   boolean lists(String name, String word) {
     for (int at = next(name, 0); at >= 0; at = next(name, at + 4)) {
       for (int from = places[at + 2], end = places[at + 3]; from < end;) {
@@ -84,7 +84,7 @@ public final class Fields {
     return Latin1.same(bytes, first, end, word);
   }
 
-  /** -1 when there is none from {@code at} on. */
+  /** Returns the index of the next header with this name, starting at {@code at}, or -1. */
   private int next(String name, int at) {
     for (int next = at; next < used; next += 4) {
       if (places[next + 1] - places[next] == name.length() && isName(places[next], name)) {
@@ -94,7 +94,7 @@ public final class Fields {
     return -1;
   }
 
-  /** Names are tokens: of ASCII, in which the letters of both sizes differ in one bit. */
+  /** Compares a name, ignoring case. Names are ASCII, whose upper and lower case differ in one bit. */
   private boolean isName(int from, String name) {
     for (int at = 0; at < name.length(); at++) {
       char asked = name.charAt(at);

@@ -11,7 +11,9 @@ final class HeadReader {
   private final int end;
   private int at;
 
-  /** @param end behind the empty line */
+  /**
+   * @param end the offset after the empty line that ends the head
+   */
   HeadReader(byte[] bytes, int from, int end) {
     this.bytes = bytes;
     this.at = from;
@@ -48,7 +50,7 @@ final class HeadReader {
     return bytes[to - 1] == '0';
   }
 
-  /** Lines that go on in the next (obsolete line folding) are refused, as RFC 9112 lets a server do. */
+  /** Parses the headers. Rejects obsolete line folding, as RFC 9112 allows. */
   private Fields fields() throws BadRequest {
     var places = new int[4 * FIELDS_USUAL];
     int used = 0;
@@ -82,7 +84,7 @@ final class HeadReader {
     return new Fields(bytes, places, used);
   }
 
-  /** Of the line that begins here, without what ends it; the next one begins here then. */
+  /** Returns the end of the current line without its terminator, and advances to the next line. */
   private int endOfLine() {
     int from = at;
     int lineFeed = find((byte) '\n', from, end);
@@ -90,7 +92,7 @@ final class HeadReader {
     return lineFeed > from && bytes[lineFeed - 1] == '\r' ? lineFeed - 1 : lineFeed;
   }
 
-  /** {@code to} when it is not there. */
+  /** Returns the offset of a byte, or {@code to} if it is not found. */
   private int find(byte octet, int from, int to) {
     int place = from;
     while (place < to && bytes[place] != octet) {

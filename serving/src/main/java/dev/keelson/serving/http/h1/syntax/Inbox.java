@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Buffers received bytes until they are consumed. Consumed bytes are never overwritten, so a head can be parsed in
- * place. An empty inbox uses no memory.
+ * place. An empty inbox uses no memory. Only the connection's event loop uses it.
  */
 public final class Inbox {
   private static final byte[] NOTHING = {};
@@ -14,7 +14,7 @@ public final class Inbox {
   private byte[] bytes = NOTHING;
   private int from;
   private int to;
-  /** Up to here no head has ended. */
+  /** The offset up to which the end of a head has been searched for. */
   private int searched;
 
   public Inbox(int headBytesMax) {
@@ -46,7 +46,7 @@ public final class Inbox {
     to = left;
   }
 
-  /** The next request's head; null when it has not come to its end. Empty lines before it are passed over. */
+  /** Parses the next request's head, skipping empty lines before it. Returns null if it is incomplete. */
   public @Nullable RequestHead head() throws BadRequest {
     while (from < to && (bytes[from] == '\r' || bytes[from] == '\n')) {
       take(1);
@@ -63,7 +63,7 @@ public final class Inbox {
     return head;
   }
 
-  /** Just behind the first empty line; -1 when there is none. */
+  /** Returns the offset after the first empty line, or -1. */
   private int endOfHead() {
     for (int at = Math.max(from, searched); at < to; at++) {
       if (bytes[at] == '\n' && endsEmptyLine(at)) {
@@ -79,7 +79,7 @@ public final class Inbox {
     return before >= from && bytes[before] == '\n';
   }
 
-  /** A line without its end; null when that has not come. */
+  /** Consumes a line and returns it without its terminator, or returns null if it is incomplete. */
   @Nullable String line(int bytesMax) throws BadRequest {
     for (int at = from; at < to; at++) {
       if (bytes[at] == '\n') {

@@ -29,7 +29,7 @@ final class Latin1 {
     return to > from;
   }
 
-  /** No control characters but tabs. */
+  /** Whether the bytes contain no control characters other than tabs. */
   static boolean isValue(byte[] bytes, int from, int to) {
     for (int at = from; at < to; at++) {
       byte octet = bytes[at];
@@ -44,7 +44,7 @@ final class Latin1 {
     return octet == ' ' || octet == '\t';
   }
 
-  /** Whether the octets are that word, which has small letters only. */
+  /** Whether the bytes equal a lower-case word, ignoring their case. */
   static boolean same(byte[] bytes, int from, int to, String small) {
     if (to - from != small.length()) {
       return false;

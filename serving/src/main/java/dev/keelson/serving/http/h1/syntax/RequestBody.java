@@ -2,9 +2,9 @@ package dev.keelson.serving.http.h1.syntax;
 
 import java.util.Arrays;
 
-/** The body of a request while it arrives. */
+/** Collects the body of a request, and decodes its chunks. Only the connection's event loop uses it. */
 public final class RequestBody {
-  /** A chunk's size with what clients may add to it, or a line of the trailer. */
+  /** The longest chunk-size line, including extensions, or trailer line. */
   private static final int LINE_BYTES_MAX = 4 << 10;
 
   private static final int TRAILER_LINES_MAX = 100;
@@ -25,7 +25,7 @@ public final class RequestBody {
   private byte[] bytes = NOTHING;
   private int size;
   private Next next;
-  /** Of the data that comes next. */
+  /** The remaining bytes of the body or of the current chunk. */
   private long left;
   private int trailerLines;
 
@@ -44,17 +44,17 @@ public final class RequestBody {
     return new RequestBody(bytesMax, true, 0);
   }
 
-  /** Whether there is more of it than a body may have, as far as is known. */
+  /** Whether the received and announced bytes exceed the limit. */
   public boolean isTooLong() {
     return left > bytesMax - size;
   }
 
-  /** As far as is known, and as far as it may be. */
+  /** Returns the number of bytes received and announced so far. */
   public long expectedBytes() {
     return size + left;
   }
 
-  /** The memory that it has. */
+  /** Returns the size of the buffer. */
   public int heldBytes() {
     return bytes.length;
   }
@@ -63,7 +63,7 @@ public final class RequestBody {
     return next == Next.NOTHING;
   }
 
-  /** Takes what has come of it; to be asked then whether it is too long, and whether it is complete. */
+  /** Consumes the available bytes of the body. Check {@link #isTooLong} and {@link #isComplete} afterwards. */
   public void take(Inbox inbox) throws BadRequest {
     boolean goesOn = true;
     while (goesOn && !isTooLong()) {
@@ -75,7 +75,7 @@ public final class RequestBody {
     }
   }
 
-  /** Only after it is complete. */
+  /** Returns the body, which must be complete. */
   public byte[] bytes() {
     return size == bytes.length ? bytes : Arrays.copyOf(bytes, size);
   }
@@ -93,7 +93,7 @@ public final class RequestBody {
     return left == 0 && chunked;
   }
 
-  /** What is announced is not believed before it comes: memory grows with what is here, and never beyond the whole. */
+  /** Returns the new capacity. It grows with the received bytes, because the announced length may be a lie. */
   private int ensureCapacity(int more) {
     int doubled = Math.max(size + more, Math.max(FIRST_BYTES, 2 * bytes.length));
     return (int) Math.min(doubled, chunked ? Math.max(bytesMax, size + more) : size + left);
@@ -125,7 +125,7 @@ public final class RequestBody {
     return true;
   }
 
-  /** Extensions, behind a semicolon, mean nothing here. */
+  /** Parses a chunk size, and ignores the extensions after a semicolon. */
   private static long chunkSize(String line) throws BadRequest {
     int semicolon = line.indexOf(';');
     var digits = (semicolon < 0 ? line : line.substring(0, semicolon)).stripTrailing();

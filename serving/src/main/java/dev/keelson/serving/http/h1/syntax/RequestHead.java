@@ -13,17 +13,17 @@ public record RequestHead(String method, String target, boolean old, Fields fiel
 
   private static final int LENGTH_DIGITS_MAX = 18;
 
-  /** Whether the client takes another answer on the same connection. */
+  /** Whether the connection stays open after the response. */
   public boolean keepsAlive() {
     return !fields.lists("connection", "close") && (!old || fields.lists("connection", "keep-alive"));
   }
 
-  /** Whether the client waits for a word before it sends the body. */
+  /** Whether the client waits for 100 Continue before it sends the body. */
   public boolean expectsContinue() {
     return !old && fields.lists("expect", "100-continue");
   }
 
-  /** The memory that it has: the read that brought it, at least. */
+  /** Returns the size of the buffer that the head keeps alive. */
   public int heldBytes() {
     return fields.heldBytes();
   }
@@ -32,7 +32,7 @@ public record RequestHead(String method, String target, boolean old, Fields fiel
     return method.equals("HEAD");
   }
 
-  /** The body that follows, of at most {@code bytesMax}. Throws when its end cannot be known. */
+  /** Returns a reader for the body, limited to {@code bytesMax}. Throws if the framing is invalid. */
   public RequestBody body(int bytesMax) throws BadRequest {
     int codings = fields.count("transfer-encoding");
     if (codings > 0 && old) {
@@ -44,7 +44,7 @@ public record RequestHead(String method, String target, boolean old, Fields fiel
     return codings == 1 ? RequestBody.chunked(bytesMax) : RequestBody.counted(length(), bytesMax);
   }
 
-  /** Several that say the same are one (RFC 9110, section 8.6). */
+  /** Returns the Content-Length. Repeated headers must agree (RFC 9110, section 8.6). */
   private long length() throws BadRequest {
     String first = fields.first("content-length");
     if (first == null) {
