@@ -12,13 +12,13 @@ public final class Directories {
 
   private Directories() {}
 
-  /** For {@code up} and {@code down}. Other accounts than root have a directory of their own, for hollow nodes. */
+  /** Returns the directory for {@code up} and {@code down}. Non-root users have their own, for hollow nodes. */
   public static Path toChange(Optional<Path> given) {
     return real(given.or(Directories::ofVariable)
         .orElseGet(() -> Account.isRoot() ? SYSTEM : Account.home().resolve(".local/state/keelson-local")));
   }
 
-  /** For commands that change no cluster: they also find root's, and that of {@code ./dev up} in this checkout. */
+  /** Returns the directory for read-only commands, which fall back to root's cluster or that of {@code ./dev up}. */
   static Path toRead(Optional<Path> given) {
     var own = toChange(given);
     if (given.isPresent() || ofVariable().isPresent() || SavedSettings.exist(own)) {

@@ -13,11 +13,11 @@ import java.util.OptionalLong;
 /** A cluster that {@code keelson up} has created, running or not. Its methods read files, and use no network. */
 public record LocalCluster(Layout layout) {
   /**
-   * A node, or a member without a node around it.
+   * A node, or a bare member in a cluster with hollow nodes.
    *
-   * @param clientUrl of etcd's API, on loopback
-   * @param apiUrl of the Kubernetes API, on loopback
-   * @param pid of the process that holds it
+   * @param clientUrl the loopback URL of the etcd API
+   * @param apiUrl the loopback URL of the Kubernetes API
+   * @param pid the top process of the node or member; empty if it is not running
    */
   public record Node(String name, String member, String address, String clientUrl, String apiUrl, OptionalLong pid) {
     public boolean isRunning() {
@@ -25,7 +25,7 @@ public record LocalCluster(Layout layout) {
     }
   }
 
-  /** The cluster in the given directory, or else in one of the usual ones. */
+  /** Finds the cluster in the given directory, or else in a default one. */
   public static Optional<LocalCluster> find(Optional<Path> given) {
     var directory = Directories.toRead(given);
     return SavedSettings.read(directory).map(settings -> new LocalCluster(new Layout(directory, settings)));
@@ -40,7 +40,7 @@ public record LocalCluster(Layout layout) {
     return layout.directory();
   }
 
-  /** False for members with hollow nodes only. */
+  /** Whether the cluster has real nodes, and not only hollow ones. */
   public boolean hasContainers() {
     return layout.hasContainers();
   }
@@ -51,13 +51,13 @@ public record LocalCluster(Layout layout) {
         Processes.find(layout, layout.holder(i)))).toList();
   }
 
-  /** The administrator's, for the first member that runs. Only the account that started the cluster can read it. */
+  /** Returns the admin kubeconfig of the first running member. Only the user who started the cluster can read it. */
   public Path kubeconfig() {
     var nodes = nodes();
     return layout.kubeconfig(layout.indexes().stream().filter(i -> nodes.get(i).isRunning()).findFirst().orElse(0));
   }
 
-  /** One for each member. */
+  /** Returns the admin kubeconfig of each member. */
   public List<Path> kubeconfigs() {
     return layout.indexes().stream().map(layout::kubeconfig).toList();
   }
@@ -67,7 +67,7 @@ public record LocalCluster(Layout layout) {
     return layout.file(node.name());
   }
 
-  /** Process 1 of a node that runs, as the machine numbers it. */
+  /** Returns the host PID of a running node's init process. */
   public OptionalLong initPid(Node node) {
     return hasContainers() ? Processes.init(layout, node.name()) : OptionalLong.empty();
   }

@@ -45,7 +45,7 @@ public final class DownCommand implements Callable<Integer> {
     if (!Account.isRoot() && meansClusterOfRoot(layout)) {
       throw new UserError("the cluster belongs to root: run \"sudo " + target.caller().command("down") + "\"");
     }
-    // Somebody may have deleted the directory of a cluster that runs.
+    // The directory of a running cluster may have been deleted.
     if (!Files.isDirectory(layout.directory())) {
       stop(layout, executor);
       return 0;

@@ -12,7 +12,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code keelson ip}: the address of a node of the local cluster. */
+/** {@code keelson ip}: prints the address of a node of the local cluster. */
 @Command(
     name = "ip",
     mixinStandardHelpOptions = true,

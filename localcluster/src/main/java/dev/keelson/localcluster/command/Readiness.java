@@ -36,7 +36,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
-/** Waits for members and nodes. Fails as soon as a process that they need has exited, or keeps exiting. */
+/** Waits on the command's thread for members and nodes. Fails early if a process has exited, or keeps exiting. */
 final class Readiness implements AutoCloseable {
   /** Enough for an emulated machine. */
   private static final Duration WAIT_MAX = Duration.ofMinutes(10);
@@ -45,7 +45,7 @@ final class Readiness implements AutoCloseable {
   private static final int RESTARTS_MAX = 10;
   private static final int TAIL_BYTES = 8 << 10;
 
-  /** The cluster was started, and does not become ready. */
+  /** The cluster was started but did not become ready. */
   static final class NotReadyException extends RuntimeException {
     private static final long serialVersionUID = 1;
 
@@ -60,7 +60,7 @@ final class Readiness implements AutoCloseable {
   private final Map<Path, Long> earlierLogs = new HashMap<>();
   private final Map<Integer, HttpsTransport> servers = new HashMap<>();
 
-  /** Before anything is started. */
+  /** Must be called before any process starts, because it records the time and the sizes of the logs. */
   Readiness(Layout layout, Executor executor) {
     this.layout = layout;
     this.executor = executor;
@@ -77,7 +77,7 @@ final class Readiness implements AutoCloseable {
     }
   }
 
-  /** An agent that starts earlier finds no signature for its token, and has to start again. */
+  /** Waits until the join token is registered. An agent that starts earlier finds no signature for it, and restarts. */
   void token(String id) {
     await("the token for the nodes", serviceLog(0, "member"), () -> {
       try {
@@ -88,7 +88,7 @@ final class Readiness implements AutoCloseable {
     });
   }
 
-  /** Returns the pod ranges of each node. */
+  /** Waits for the nodes, and returns the pod CIDRs of each. */
   Map<Integer, List<String>> nodes() {
     var ranges = new HashMap<Integer, List<String>>();
     for (int i : layout.indexes()) {
@@ -105,7 +105,7 @@ final class Readiness implements AutoCloseable {
     return ranges;
   }
 
-  /** The log is the only place that tells these nodes from those of an earlier start. */
+  /** Waits for a log line, because the API does not distinguish these nodes from those of an earlier start. */
   void hollowNodes(int count) {
     var log = layout.log(Layout.HOLLOW);
     await("the hollow nodes", log, () -> {
@@ -170,7 +170,7 @@ final class Readiness implements AutoCloseable {
     return new NotReadyException(what + last.map(line -> " (" + line.strip() + ")").orElse("") + ": see " + log);
   }
 
-  /** The last lines, as far as they come after an offset. */
+  /** Returns the last lines of a log, but none before the offset. */
   private static List<String> tail(Path log, long offset) {
     try (var file = new RandomAccessFile(log.toFile(), "r")) {
       file.seek(Math.max(offset, file.length() - TAIL_BYTES));
@@ -181,7 +181,7 @@ final class Readiness implements AutoCloseable {
     }
   }
 
-  /** Asks over TLS only once the store is healthy, because handshakes would take time from the starting servers. */
+  /** Connects over TLS only once the store is healthy, because handshakes would take time from the starting servers. */
   private boolean isServing(int index) {
     try {
       if (!servers.containsKey(index)) {

@@ -17,7 +17,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code keelson ssh}: a shell or a command in a node of the local cluster. */
+/** {@code keelson ssh}: runs a shell or a command in a node of the local cluster. */
 @Command(
     name = "ssh",
     mixinStandardHelpOptions = true,

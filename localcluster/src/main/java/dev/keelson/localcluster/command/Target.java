@@ -15,7 +15,7 @@ import picocli.CommandLine.Option;
 
 /** The cluster that {@code up} or {@code down} changes. */
 final class Target {
-  /** Nodes have their own of these, or they belong to a machine's own server and agent. */
+  /** Directories that nodes mount over, or that belong to an installed server and agent. */
   private static final Pattern RESERVED = Pattern.compile(
       "/|/run|/dev/shm|/var/(lib|log)|(/etc|/var/lib/(keelson|keelson-agent|cni))(/.*)?");
 

@@ -24,14 +24,14 @@ import java.util.Map;
 import java.util.TreeSet;
 
 /**
- * Observes, plans, executes and waits, until a cluster is ready. The caller holds the directory's lock.
+ * Starts a cluster: inspects the machine, plans and executes the steps, and waits until the cluster is ready. The
+ * caller holds the directory's lock.
  *
- * @param acceptsHollow whether members with hollow nodes replace nodes that cannot be started
+ * @param acceptsHollow whether to fall back to hollow nodes if real ones cannot start
  */
 record Up(Path directory, Caller caller, Executor executor, boolean acceptsHollow) {
   private static final Map<Setting, String> HOLLOW = Map.of(Setting.CONTAINERS, "false", Setting.HOLLOW, "3");
 
-  /** Returns the cluster that runs. */
   Layout run(Map<Setting, String> given) throws IOException {
     if (DownPlan.isHalfWiped(Observer.running(saved()))) {
       executor.say("completing an interrupted \"" + caller.command("down") + " --wipe\" ...");

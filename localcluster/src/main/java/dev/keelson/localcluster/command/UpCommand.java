@@ -130,7 +130,7 @@ public final class UpCommand implements Callable<Integer> {
   @Option(names = "--registry-storage", hidden = true)
   private @Nullable String registryStorage;
 
-  /** Set by ./dev, which starts some cluster on every machine. */
+  /** Set by ./dev, which falls back to hollow nodes where real ones cannot start. */
   @Option(names = "--or-hollow", hidden = true)
   private boolean acceptsHollow;
 
@@ -157,7 +157,7 @@ public final class UpCommand implements Callable<Integer> {
     return 0;
   }
 
-  /** For {@code keelson lab}, which has a kubeconfig and a welcome text of its own. Needs root. */
+  /** Starts the cluster for {@code keelson lab}, which has its own kubeconfig and welcome text. Needs root. */
   public Layout startWithoutContext(PrintWriter progress) throws IOException {
     var given = given(System.getenv());
     var executor = new Executor(new Layout(target.directory(), Settings.DEFAULT), progress);
@@ -166,7 +166,7 @@ public final class UpCommand implements Callable<Integer> {
     }
   }
 
-  /** The settings that flags or variables name; a flag wins. */
+  /** Returns the settings given by flags or environment variables. Flags take precedence. */
   Map<Setting, String> given(Map<String, String> environment) {
     if (noKubeconfig && kubeconfig != null) {
       throw new UserError("--kubeconfig and --no-kubeconfig contradict each other: leave one out");

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Tells the user what to try once the cluster is up. */
+/** Formats the hints that {@code up} prints once the cluster is ready. */
 final class Welcome {
   private Welcome() {}
 

@@ -10,14 +10,14 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import jdk.net.ExtendedSocketOptions;
 
-/** Forwards loopback ports to the nodes, and remembers for which client it opened each connection. Any thread. */
+/** Forwards loopback ports to the nodes, and remembers for which client it opened each connection. Thread-safe. */
 final class Forwarder {
   private static final int CONNECT_MILLIS_MAX = 2000;
   /** A node that has lost power closes no connection, and the client's own keepalive probes reach only this process. */
   private static final int KEEPALIVE_SECONDS = 5;
   private static final int KEEPALIVE_PROBES = 3;
 
-  /** By the connection to the node. */
+  /** The client's socket for each connection to a node. */
   private final Map<Connection, Socket> clients = new ConcurrentHashMap<>();
 
   Relay forward(int port, InetSocketAddress target) throws IOException {
@@ -38,7 +38,7 @@ final class Forwarder {
     });
   }
 
-  /** Checks the connection for which this one was opened, or else this one. */
+  /** Checks the original client if this process has forwarded the connection, otherwise the connection itself. */
   boolean checkOrigin(Connection connection, OwnerQueries.Check check) throws IOException {
     var client = clients.get(connection);
     if (client == null) {

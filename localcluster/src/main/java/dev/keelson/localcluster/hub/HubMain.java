@@ -15,14 +15,14 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The forwarder of the cluster in a directory, which is also its working directory. Runs until it is killed. */
+/** The main class of the forwarder process. It runs in the cluster's directory until it is killed. */
 public final class HubMain {
   private static final int ETCD_PORT = 2379;
   private static final int API_PORT = 6443;
 
   private HubMain() {}
 
-  /** Without the directory. The jars that it needs come first, so that the others are never opened. */
+  /** Returns the command line without the directory. The needed jars come first, so the others are never opened. */
   public static List<String> command() {
     var classPath = Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
         .sorted(Comparator.comparing(jar -> !jar.matches(".*/keelson-(localcluster|base|images|serving)-[^/]*")))
@@ -42,7 +42,7 @@ public final class HubMain {
     }
   }
 
-  /** The members' ports come last: {@code up} waits for them. */
+  /** Opens the members' ports last, because {@code up} takes them as the sign of readiness. */
   private static void start(Layout layout) throws IOException {
     var addresses = layout.four();
     var proxy = new RegistryProxy(layout.indexes().stream().map(addresses::node).collect(Collectors.toSet()),

@@ -21,21 +21,21 @@ import java.util.concurrent.TimeoutException;
 import java.util.regex.Pattern;
 
 /**
- * An HTTP proxy for CONNECT, by which the nodes' containerd reaches registries. It runs in the machine's network, so
- * nothing has to be forwarded or masqueraded. TLS, tokens and redirects stay between containerd and the registry.
+ * An HTTP proxy for CONNECT, through which the nodes' containerd reaches registries. It runs in the machine's network,
+ * so nothing has to be forwarded or masqueraded. TLS, tokens and redirects stay between containerd and the registry.
  *
  * @param nodes the addresses that may use it
  * @param key the password of the user "node": pods may have their node's address, but not its key
  * @param registries {@code all}, {@code none}, or the HOST:PORT that stands in for every registry
  */
 record RegistryProxy(Set<String> nodes, String key, String registries) {
-  /** For a request, and for name and connection together: where a firewall drops packets, a pull still fails soon. */
+  /** The timeout for reading a request, and for lookup plus connect, so that a pull fails soon behind a firewall. */
   private static final Duration WAIT_MAX = Duration.ofSeconds(8);
   private static final Duration PROBE_MAX = Duration.ofSeconds(3);
   private static final int HEAD_BYTES_MAX = 8 << 10;
   private static final Pattern REQUEST = Pattern.compile("CONNECT ([A-Za-z0-9.-]+:\\d{1,5}) \\S+");
 
-  /** The words after a status are what containerd reports, and so what {@code kubectl describe pod} shows. */
+  /** Serves one client. containerd reports the reason phrase of an error, so {@code kubectl describe pod} shows it. */
   void serve(Socket client) throws IOException {
     if (!nodes.contains(client.getInetAddress().getHostAddress())) {
       return;
@@ -82,7 +82,7 @@ record RegistryProxy(Set<String> nodes, String key, String registries) {
     }
   }
 
-  /** On a thread of its own, because a name lookup has no time limit. */
+  /** Connects on a separate thread, because a DNS lookup has no timeout. */
   private static Socket connect(String target, Duration limit) {
     var connected = new CompletableFuture<Socket>().orTimeout(limit.toMillis(), TimeUnit.MILLISECONDS);
     Threads.start("registry-dial", () -> {

@@ -10,11 +10,11 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Accepts connections, and copies bytes between pairs of them. The accepting thread is not a worker: it keeps the
- * forwarder's process alive, and that small process does not load the logging library that a worker needs.
+ * Accepts connections, and copies bytes between pairs of sockets, with a virtual thread for each direction. The
+ * accepting thread is not a worker, because it must keep the forwarder's process alive.
  */
 final class Relay implements AutoCloseable {
-  /** With two buffers each, 32 MiB. Further connections wait in the kernel's queue. */
+  /** Limits the buffers to 32 MiB. Further connections wait in the kernel's backlog. */
   private static final int CONNECTIONS_MAX = 1024;
   private static final int BUFFER_BYTES = 16 << 10;
   private static final Duration PAUSE_AFTER_FAILURE = Duration.ofMillis(100);
@@ -98,7 +98,7 @@ final class Relay implements AutoCloseable {
       try (from; to) {
         // Closing both ends the other direction.
       } catch (IOException _) {
-        // There is nobody left to tell.
+        // Both connections are already broken.
       }
     }
   }

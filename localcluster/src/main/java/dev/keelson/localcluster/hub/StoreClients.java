@@ -10,8 +10,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 
 /**
- * Tells the servers in the nodes which of their clients are administrators: on the machine, whether they connect to a
- * forwarded port or to a node's address, and in other nodes.
+ * Answers the servers' queries whether a client of the store is an administrator. The client may be in another node, or
+ * on the machine, where it connects to a forwarded port or to a node's address. Thread-safe.
  */
 final class StoreClients implements OwnerQueries.Check {
   private final Layout layout;
@@ -32,7 +32,7 @@ final class StoreClients implements OwnerQueries.Check {
       }
     }
     var uids = Administrators.withThoseIn(layout.file(Layout.STORE_ADMINS));
-    // This process is root's, but connects only for others, also as the registry proxy.
+    // This process runs as root, but only connects on behalf of others, also as the registry proxy.
     var owners = new SocketOwners(Administrators.SELF).exceptProcess(ProcessHandle.current().pid());
     return forwarder.checkOrigin(connection, origin -> owners.isOneOf(uids, origin));
   }

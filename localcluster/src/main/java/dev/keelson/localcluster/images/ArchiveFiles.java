@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
-/** The archives that a user has named. They are checked to exist before anything is read. */
+/** Reads the image archives of a command line. The constructor checks that all of them exist. */
 record ArchiveFiles(List<String> files, InputStream standardInput) {
   private static final String STANDARD_INPUT = "-";
 
@@ -36,7 +36,7 @@ record ArchiveFiles(List<String> files, InputStream standardInput) {
     }
   }
 
-  /** The images by name and architecture. A later archive replaces those of an earlier one. */
+  /** Returns the images by name and architecture. An image in a later archive replaces an earlier one. */
   Map<ImageName, Map<String, Image>> read(List<String> architectures, Scratch scratch, Consumer<String> notes)
       throws IOException {
     var images = new LinkedHashMap<ImageName, Map<String, Image>>();

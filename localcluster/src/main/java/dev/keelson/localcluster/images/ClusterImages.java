@@ -44,7 +44,7 @@ import java.util.stream.Stream;
  */
 public record ClusterImages(
     Transport api, Path workspace, Optional<ImageTarget> machine, Consumer<String> results, Consumer<String> notes) {
-  /** Nodes of any of them may join later. */
+  /** The architectures to upload, because a node of any of them may join later. */
   private static final List<String> ARCHITECTURES =
       Stream.of(Product.architecture(), "amd64", "arm64").distinct().toList();
   /** Enough for an agent to reconnect. */
@@ -154,7 +154,7 @@ public record ClusterImages(
         .forEach(node -> notes.accept("note: " + node.describe(name.familiar()))));
   }
 
-  /** For all architectures, and also what was loaded into this machine alone. */
+  /** Removes images for all architectures, including copies that were loaded into this machine only. */
   public void remove(List<ImageName> names) throws IOException {
     var entries = new ArrayList<String>();
     for (var name : names) {
@@ -174,7 +174,7 @@ public record ClusterImages(
     }
   }
 
-  /** Those of the images that the cluster has, for this machine's architecture if possible. */
+  /** Downloads the named images that the cluster has, for this machine's architecture if possible. */
   public Map<ImageName, Image> fetch(List<ImageName> names, Scratch scratch) throws IOException, InterruptedException {
     var images = new LinkedHashMap<ImageName, Image>();
     for (var name : names) {

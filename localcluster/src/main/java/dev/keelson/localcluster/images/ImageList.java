@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** The names of the images that nodes get without a network, sorted so that 1.9 comes before 1.14. */
+/** Lists the images that nodes can use offline, sorted so that 1.9 comes before 1.14. */
 public final class ImageList {
   private static final Pattern NUMBER = Pattern.compile("\\d{1,18}");
   private static final Comparator<String> BY_VERSION = Comparator.comparing(name ->
@@ -26,7 +26,7 @@ public final class ImageList {
     };
   }
 
-  /** Of a docker-registry, which offers each image under the name of every registry. */
+  /** Lists the storage of a docker-registry, which offers each image under the name of every registry. */
   public static List<String> of(RegistryStorage storage) throws IOException {
     return sorted(storage.names().stream().map(name -> name.replaceFirst("^library/", "")));
   }

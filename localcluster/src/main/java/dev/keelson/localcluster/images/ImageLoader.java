@@ -113,7 +113,7 @@ public final class ImageLoader {
     return node.directory().resolve("." + node.archive(name).getFileName());
   }
 
-  /** Includes those of a load that was killed. */
+  /** Deletes all staged archives, including those left by a killed load. */
   private static void deleteStaged(NodeImages node) throws IOException {
     if (Files.isDirectory(node.directory())) {
       try (var files = Files.newDirectoryStream(node.directory(), "." + NodeImages.PREFIX + "*")) {

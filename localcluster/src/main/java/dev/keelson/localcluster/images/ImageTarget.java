@@ -11,9 +11,9 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * Where images are loaded: the nodes, and the registry that answers them when a pod's pull policy is Always.
+ * The destination of loaded images: the nodes, and the registry that serves pods with the pull policy Always.
  *
- * @param storage of the registry; without one, it has only the lock and the files of a load in progress
+ * @param storage the registry's storage; without a registry, it holds only the lock and the files of a load in progress
  */
 public record ImageTarget(List<NodeImages> nodes, Mirror mirror, RegistryStorage storage) {
   /** The registry of the nodes. */
@@ -50,7 +50,7 @@ public record ImageTarget(List<NodeImages> nodes, Mirror mirror, RegistryStorage
     }
   }
 
-  /** docker-registry does not know which registry a node has asked for. */
+  /** docker-registry does not know which registry a node meant to pull from. */
   String repository(ImageName image) {
     return mirror == Mirror.DOCKER_REGISTRY ? image.repository() : Registry.loadedRepository(image);
   }

@@ -22,7 +22,7 @@ import java.util.function.BooleanSupplier;
  * The image archives of one node, and what its agent reports about them.
  *
  * @param data the agent's data directory
- * @param directory that the agent imports archives from
+ * @param directory the directory that the agent imports archives from
  * @param log where a user finds the agent's log
  */
 public record NodeImages(String name, Path data, Path directory, String log, BooleanSupplier isRunning) {
@@ -40,7 +40,7 @@ public record NodeImages(String name, Path data, Path directory, String log, Boo
         + Sha256.hex(hash).substring(0, 12) + ".tar");
   }
 
-  /** The images of all its archives, including those that an administrator has copied there. */
+  /** Returns the images of all imported archives, including archives that an administrator has copied there. */
   List<ImageName> imported() throws IOException {
     return report().valueStream().flatMap(entry -> entry.path("images").valueStream())
         .flatMap(image -> ImageName.parse(image.asText()).stream()).toList();

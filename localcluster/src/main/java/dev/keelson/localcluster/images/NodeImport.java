@@ -6,7 +6,7 @@ import dev.keelson.orchestrator.client.files.SharedImage;
 import dev.keelson.orchestrator.types.core.v1.Node;
 import java.util.Map;
 
-/** What a node has reported about one shared image. */
+/** The state of one shared image on one node, from the node's report. */
 record NodeImport(String node, State state, String cause) {
   enum State {
     IMPORTED,

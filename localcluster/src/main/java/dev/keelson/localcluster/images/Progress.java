@@ -36,7 +36,7 @@ final class Progress extends FilterInputStream {
     return read;
   }
 
-  /** The stream of a file asks for its position here, which fails if the file is a pipe. */
+  /** Returns 0, because a file stream would query its position, which fails for a pipe. */
   @Override
   public int available() {
     return 0;

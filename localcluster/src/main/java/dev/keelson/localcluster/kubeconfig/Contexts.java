@@ -26,8 +26,8 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * The content of a kubeconfig. A local cluster has a cluster, a user and a context of one name in it; an extension of
- * the cluster names its directory, so that entries of others are never replaced or removed.
+ * Edits a kubeconfig in memory. A local cluster has a cluster, a user and a context entry with the same name. An
+ * extension of the cluster entry records its directory, so that other entries are never replaced or removed.
  */
 final class Contexts {
   private static final String NAME = "keelson";
@@ -64,7 +64,7 @@ final class Contexts {
    * Adds or replaces the entries of a cluster, and makes its context the current one.
    *
    * @param administrator the kubeconfig that a server has written
-   * @param exists whether a directory still has a cluster; the name of one that is gone is taken over
+   * @param exists whether a directory still has a cluster; the name of a deleted cluster is reused
    * @return the name of the context
    */
   String add(Layout layout, Contexts administrator, Predicate<Path> exists) {
@@ -86,7 +86,7 @@ final class Contexts {
     return name;
   }
 
-  /** False if it has no entries of that cluster. */
+  /** Removes the entries of a cluster, and returns whether there were any. */
   boolean remove(Path directory) {
     var names = ownNames(directory);
     config.clusters().removeIf(entry -> names.contains(entry.name()));

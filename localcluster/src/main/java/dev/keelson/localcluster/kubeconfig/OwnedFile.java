@@ -41,12 +41,12 @@ record OwnedFile(String owner, Path path) {
       mv -f -- "$draft" "$file"
       """;
 
-  /** Empty if it does not exist. */
+  /** Reads the file; a missing file is empty. */
   TextFile read() throws IOException {
     return TextFile.decode(path.toString(), run(READ, ""));
   }
 
-  /** Atomically, and for its owner only. */
+  /** Replaces the file atomically, with mode 600. */
   void write(String text) throws IOException {
     run(WRITE, text);
   }

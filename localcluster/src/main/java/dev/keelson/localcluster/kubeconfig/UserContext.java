@@ -21,13 +21,13 @@ import java.util.stream.Stream;
  * the kubeconfigs that have it. The cluster works without it, so failures are warnings.
  */
 public record UserContext(Layout layout, Executor executor) {
-  /** The servers of {@code keelson init} write and read the kubeconfigs in there. */
+  /** The servers of {@code keelson init} write and read the kubeconfigs in this directory. */
   private static final Path SERVER_DATA = Path.of("/var/lib/keelson");
 
   /**
    * A context that was added.
    *
-   * @param isUsual whether kubectl reads that file without being told to
+   * @param isUsual whether kubectl reads that file by default
    */
   public record Added(String name, Path file, boolean isUsual) {}
 
@@ -78,7 +78,7 @@ public record UserContext(Layout layout, Executor executor) {
         .map(line -> line.split(" ", 2)).map(words -> new OwnedFile(words[0], Path.of(words[1]))).toList();
   }
 
-  /** Of several files in KUBECONFIG, kubectl takes the current context, and each entry, from the first. */
+  /** Returns kubectl's default file. The first one in KUBECONFIG takes precedence for all entries. */
   static OwnedFile usual(Map<String, String> environment) {
     var caller = sudoCaller(environment);
     var home = caller.map(entry -> Path.of(entry.get(5))).orElseGet(Account::home);
@@ -88,7 +88,7 @@ public record UserContext(Layout layout, Executor executor) {
         path.toAbsolutePath().normalize());
   }
 
-  /** The fields of the caller's line in passwd. Who has opened a root shell with sudo runs kubectl as root, too. */
+  /** Returns the passwd fields of the user who ran sudo; empty in a root shell, where kubectl also runs as root. */
   private static Optional<List<String>> sudoCaller(Map<String, String> environment) {
     var user = environment.getOrDefault("SUDO_UID", environment.getOrDefault("SUDO_USER", ""));
     if (user.isEmpty() || !Account.isRoot()

@@ -1,5 +1,6 @@
 /**
- * The context of the local cluster in a user's kubeconfig. The command's thread owns all state.
+ * Adds the local cluster's context to a user's kubeconfig, and removes it. Start at
+ * {@link dev.keelson.localcluster.kubeconfig.UserContext}. The command's thread owns all state.
  *
  * <p>Must not know: how the cluster is started.
  */

@@ -23,7 +23,7 @@ record Arguments(List<String> typed, List<Flag> flags, List<Operand> operands, O
   private static final Set<String> GLOBAL_SWITCHES =
       Set.of("disable-compression", "insecure-skip-tls-verify", "match-server-version", "warnings-as-errors");
 
-  /** Of run and exec. The command lines of other verbs are passed on as typed, so their flags do not matter. */
+  /** The flags of run and exec that take a value. Other verbs are passed on as typed. */
   private static final Set<String> WITH_VALUE = Set.of("annotations", "container", "env", "field-manager", "filename",
       "generator", "grace-period", "hostport", "image", "image-pull-policy", "labels", "limits", "output",
       "override-type", "overrides", "pod-running-timeout", "port", "replicas", "requests", "restart", "schedule",
@@ -50,12 +50,12 @@ record Arguments(List<String> typed, List<Flag> flags, List<Operand> operands, O
       return value == null && takesValue(name);
     }
 
-    /** As one word. */
+    /** Formats the flag as a single argument. */
     String word() {
       return (name.length() == 1 ? "-" : "--") + name + (value == null ? "" : "=" + value);
     }
 
-    /** For messages and annotations, which must not contain credentials. */
+    /** Formats the flag without credentials, for messages and annotations. */
     String shown() {
       return name.equals("token") || name.equals("password") ? "--" + name + "=REDACTED" : word();
     }
@@ -89,7 +89,7 @@ record Arguments(List<String> typed, List<Flag> flags, List<Operand> operands, O
     return new Flag(parts[0], parts.length == 2 ? parts[1] : null, position);
   }
 
-  /** For example {@code -it}, {@code -oyaml} or {@code -o=yaml}. */
+  /** Parses a word such as {@code -it}, {@code -oyaml} or {@code -o=yaml}. */
   private static List<Flag> shortFlags(String word, int position) {
     var flags = new ArrayList<Flag>();
     for (int i = 1; i < word.length(); i++) {
@@ -116,7 +116,7 @@ record Arguments(List<String> typed, List<Flag> flags, List<Operand> operands, O
     return !values(name).isEmpty();
   }
 
-  /** Each occurrence's value; "true" for one without. */
+  /** Returns the value of each occurrence, or "true" where it has none. */
   List<String> values(String name) {
     return flags.stream().filter(flag -> flag.name().equals(name))
         .map(flag -> flag.value() == null ? "true" : flag.value()).toList();

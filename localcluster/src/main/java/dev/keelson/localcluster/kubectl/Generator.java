@@ -39,7 +39,7 @@ record Generator(Kind kind, String apiVersion) {
       "run/v1", new Generator(Kind.REPLICATION_CONTROLLER, "v1"),
       "run-pod/v1", new Generator(Kind.POD, "v1"));
 
-  /** Chooses by the flags, and rejects those that contradict the choice. */
+  /** Selects the generator from the flags, and rejects flags that contradict it. */
   static Generator of(Arguments line) {
     var name = line.value("generator").orElseGet(() -> implied(line));
     var generator = NAMED.get(name);

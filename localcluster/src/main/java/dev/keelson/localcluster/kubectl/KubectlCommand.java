@@ -64,12 +64,12 @@ public final class KubectlCommand implements Callable<Integer> {
     try (var input = process.getOutputStream()) {
       input.write(translation.manifest().orElseThrow().getBytes(UTF_8));
     } catch (IOException _) {
-      // It has rejected its arguments, and printed why.
+      // kubectl has rejected its arguments, and printed why.
     }
     return process.waitFor();
   }
 
-  /** The real kubectl. That of {@code keelson lab} is skipped, because it runs this command. */
+  /** Finds the real kubectl. Skips the wrapper of {@code keelson lab}, which runs this command. */
   public static Optional<Path> find(Map<String, String> environment) {
     var named = environment.getOrDefault(VARIABLE, "");
     if (!named.isEmpty() && !isReal(Path.of(named))) {

@@ -35,8 +35,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The objects that {@code kubectl run} generated. They include the empty fields that it printed, such as {@code
- * resources: {}}, because tutorials edit those lines.
+ * Builds the objects that the old {@code kubectl run} generated. They include the empty fields that it printed, such as
+ * {@code resources: {}}, because tutorials edit those lines.
  *
  * @param command the words after the name
  */
@@ -152,7 +152,7 @@ record RunObjects(Arguments line, Generator generator, String name, List<String>
     return list("labels").orElseGet(() -> Map.of("run", name));
   }
 
-  /** In kubectl's format: the operands, then the flags by name, each with a value. */
+  /** Formats the command as kubectl records it: the operands, then the sorted flags, each with a value. */
   private String changeCause() {
     var flags = line.flags().stream().sorted(Comparator.comparing(Arguments.Flag::name))
         .map(flag -> flag.shown() + (flag.value() == null ? "=true" : "")).toList();
@@ -194,7 +194,7 @@ record RunObjects(Arguments line, Generator generator, String name, List<String>
     }
   }
 
-  /** A JSON merge patch (RFC 7386). */
+  /** Applies a JSON merge patch (RFC 7386). */
   private static void merge(ObjectNode target, JsonNode patch) {
     patch.forEachEntry((key, value) -> {
       if (value.isNull()) {

@@ -8,7 +8,7 @@ import dev.keelson.orchestrator.types.rbac.v1.ClusterRole;
 import dev.keelson.orchestrator.types.rbac.v1.ClusterRoleBinding;
 import dev.keelson.orchestrator.types.rbac.v1.Subject;
 
-/** The service account whose token tutorials read to log in to a dashboard. They assume that it exists. */
+/** Creates the service account whose token tutorials read to log in to a dashboard. They assume that it exists. */
 final class AdminUser {
   private static final String NAME = "admin-user";
   private static final String NAMESPACE = "kube-system";

@@ -23,7 +23,7 @@ record ClusterApi(LocalCluster cluster) {
     }
   }
 
-  /** From the first node that is running. */
+  /** Lists objects through the first running node. */
   <T extends ApiObject> List<T> list(ObjectType<T> type) throws IOException {
     var nodes = cluster.nodes();
     return list(type, nodes.indexOf(firstRunning(nodes)));
@@ -35,7 +35,7 @@ record ClusterApi(LocalCluster cluster) {
     }
   }
 
-  /** On a cluster whose nodes are all running. */
+  /** Requires that the first node is running. */
   void createAdminUser() throws IOException {
     try (var server = connect(0)) {
       AdminUser.create(new RestClient(server));

@@ -83,7 +83,7 @@ public final class LabCommand implements Callable<Integer> {
     return 1;
   }
 
-  /** As typed: picocli replaces a word such as @FILE by the content of that file. */
+  /** Returns the command as typed, because picocli replaces a word such as @FILE with the content of that file. */
   private List<String> command() {
     var typed = requireNonNull(spec).root().commandLine().getParseResult();
     int dashes = typed.originalArgs().indexOf("--");

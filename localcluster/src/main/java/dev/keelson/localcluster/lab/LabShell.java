@@ -14,8 +14,8 @@ import java.util.Optional;
  * {@code watch} find them too.
  *
  * @param home the installed tree
- * @param directory the cluster's
- * @param kubectl the real one
+ * @param directory the cluster's directory
+ * @param kubectl the path of the real kubectl
  */
 record LabShell(Path home, Path directory, Optional<Path> kubectl) {
   /** Set only in the lab, to the cluster's directory. */

@@ -47,7 +47,7 @@ public final class Minikube implements Runnable {
     this.keelson = keelson;
   }
 
-  /** Empty outside a lab. {@code keelson} runs one of our commands, and returns its exit code. */
+  /** Returns the command line, or empty outside a lab. {@code keelson} runs a subcommand and returns its exit code. */
   public static Optional<CommandLine> commandLine(Map<String, String> environment,
       ToIntFunction<List<String>> keelson) {
     return Optional.ofNullable(environment.get(LabShell.VARIABLE)).filter(value -> !value.isEmpty()).map(value -> {
@@ -210,7 +210,7 @@ public final class Minikube implements Runnable {
         .findFirst();
   }
 
-  /** In any namespace. */
+  /** Finds a Service in any namespace. */
   private Optional<Service> named(String name) throws IOException {
     return new ClusterApi(cluster()).list(Service.TYPE).stream()
         .filter(service -> service.name().equals(name)).findFirst();

@@ -8,7 +8,7 @@ import java.util.List;
 final class ServiceUrls {
   private ServiceUrls() {}
 
-  /** One for each TCP port: its node port, or else the cluster IP, to which the machine has a route. */
+  /** Returns a URL for each TCP port, with the node port or else the cluster IP, to which the machine has a route. */
   static List<String> of(Service service, String nodeAddress, boolean https) {
     var clusterIp = service.spec().clusterIP();
     if (clusterIp.isEmpty() || clusterIp.equals("None")) {

@@ -11,7 +11,7 @@ public final class Account {
     return Pattern.compile("(?m)^Uid:\\s+\\d+\\s+0\\s").matcher(Processes.text(Path.of("/proc/self/status"))).find();
   }
 
-  /** As the shell and kubectl see it; Java's own property ignores the variable. */
+  /** Returns $HOME, as the shell and kubectl do. Java's {@code user.home} ignores that variable. */
   public static Path home() {
     var home = System.getenv("HOME");
     return Path.of(home == null || home.isEmpty() ? System.getProperty("user.home") : home).toAbsolutePath();

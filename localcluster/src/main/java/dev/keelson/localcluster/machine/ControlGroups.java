@@ -12,8 +12,9 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The cgroups of nodes, version 1 or 2. Every process of a node is in its group, however it was started. The groups are
- * at the top of their hierarchies, outside the login session, so systemd does not stop them with the session.
+ * Creates and removes the cgroups of nodes, version 1 or 2. Every process of a node is in its group, however it was
+ * started. The groups are at the top of their hierarchies, outside the login session, so systemd does not stop them
+ * with the session.
  */
 final class ControlGroups {
   private static final Path ROOT = Path.of("/sys/fs/cgroup");
@@ -61,8 +62,9 @@ final class ControlGroups {
   }
 
   /**
-   * In version 2, a group that enables controllers for its children must have no process itself. The agent moves those
-   * that it sees; the one that waits outside the node's namespaces can only be moved from here.
+   * In version 2, a group that enables controllers for its children must have no process itself. The agent moves the
+   * processes that it sees into a child group. This moves the node's parent process, which is outside its PID
+   * namespace.
    */
   static void moveAside(String group, long pid) throws IOException {
     var aside = Files.createDirectories(ROOT.resolve(group).resolve("system"));

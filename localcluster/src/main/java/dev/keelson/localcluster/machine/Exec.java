@@ -11,7 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Replaces this process by another program, which so gets its terminal, its signals and its exit code. */
+/** Replaces this process with another program (execv), which inherits its terminal, its signals and its exit code. */
 public final class Exec {
   private static final int F_SETFD = 2;
   private static final int FD_CLOEXEC = 1;

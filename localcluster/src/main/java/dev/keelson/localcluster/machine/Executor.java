@@ -22,7 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** Executes the steps of a plan, in their order. */
+/** Executes the steps of a plan, in order. Only the command's thread uses it. */
 public final class Executor {
   private static final Duration STOP_MAX = Duration.ofSeconds(10);
   /** More than an agent takes at most to stop its pods and exit. */
@@ -46,7 +46,7 @@ public final class Executor {
   private final PrintWriter progress;
   private final Map<String, Process> started = new HashMap<>();
 
-  /** Of the layout, only the directory matters. */
+  /** Uses only the directory of the layout, not its settings. */
   public Executor(Layout layout, PrintWriter progress) {
     this.layout = layout;
     this.progress = progress;
@@ -131,7 +131,7 @@ public final class Executor {
         .redirectErrorStream(true).redirectOutput(Redirect.appendTo(layout.log(start.process()).toFile())).start());
   }
 
-  /** A node stops its programs when its process 1 is asked to. */
+  /** Sends SIGTERM, and SIGKILL after a timeout. For a node, the target is its init process, which stops the rest. */
   private void stop(List<String> processes) throws InterruptedException {
     var handles = processes.stream()
         .map(name -> Running.NODES.contains(name) ? Processes.init(layout, name) : Processes.find(layout, name))
@@ -151,7 +151,7 @@ public final class Executor {
     }
   }
 
-  /** The group that the process is in when it creates the namespaces becomes their root, so that comes first. */
+  /** Waits until the node has created its cgroup namespace, whose root is the current group, then moves the process. */
   private void clearGroup(String node) throws IOException, InterruptedException {
     if (!ControlGroups.isUnified()) {
       return;

@@ -28,7 +28,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Collects the facts that plans are made from. Changes nothing. */
+/** Inspects the machine and the running cluster, as input for plans. Changes nothing. */
 public final class Observer {
   private static final List<String> RESOLVER_FILES = List.of("/etc/resolv.conf", "/run/systemd/resolve/resolv.conf",
       "/run/NetworkManager/no-stub-resolv.conf", "/run/dnsmasq/resolv.conf");
@@ -36,7 +36,7 @@ public final class Observer {
 
   private Observer() {}
 
-  /** There, the cluster's directory is visible, but its processes are not. */
+  /** Whether this process runs inside a node, where the cluster's directory is visible but its processes are not. */
   public static boolean isInNode() {
     return Files.exists(Path.of("/run/keelson-local-node"));
   }
@@ -53,7 +53,7 @@ public final class Observer {
     try (var files = Files.isDirectory(directory) ? Files.list(directory) : Stream.<Path>empty()) {
       return files.map(file -> file.getFileName().toString()).collect(toSet());
     } catch (IOException _) {
-      return Set.of(); // it is another account's
+      return Set.of(); // the directory belongs to another user
     }
   }
 
@@ -68,7 +68,7 @@ public final class Observer {
         firewall(layout));
   }
 
-  /** Asks iptables only for a cluster with egress, because asking loads its kernel modules. */
+  /** Queries iptables only for a cluster with egress, because a query loads its kernel modules. */
   public static Host.Firewall firewall(Layout layout) {
     if (!Account.isRoot()) {
       return Host.Firewall.UNKNOWN;
@@ -112,7 +112,7 @@ public final class Observer {
     return taken;
   }
 
-  /** Those in the cluster's files, or new ones. */
+  /** Reads the cluster's secrets, and generates missing ones. */
   public static UpPlan.Secrets secrets(Layout layout) throws IOException {
     var random = new SecureRandom();
     var key = Processes.text(layout.file("registry.key")).strip();

@@ -12,14 +12,14 @@ import java.util.OptionalLong;
 public final class Processes {
   private Processes() {}
 
-  /** The process that a pid file names, if it runs and is what the file was written for. */
+  /** Returns the PID from a pid file, if that process runs and has the expected command line. */
   public static OptionalLong find(Layout layout, String process) {
     var pid = firstNumber(layout.pidFile(process));
     return pid.isPresent() && commandLine(pid.getAsLong()).contains(layout.signature(process))
         ? pid : OptionalLong.empty();
   }
 
-  /** Process 1 of a node, as the machine numbers it. The process of the node's pid file waits for it. */
+  /** Returns the host PID of a node's init process, which is the child of the process in the pid file. */
   public static OptionalLong init(Layout layout, String node) {
     var pid = find(layout, node);
     return pid.isEmpty() ? pid : firstNumber(Path.of("/proc/%1$s/task/%1$s/children".formatted(pid.getAsLong())));
@@ -29,7 +29,7 @@ public final class Processes {
     return !process.isAlive() || commandLine(process.pid()).isEmpty();
   }
 
-  /** Each word is followed by a space. Empty if the process has exited, also while nobody has reaped it yet. */
+  /** Each word is followed by a space. Empty if the process has exited, even if it is a zombie. */
   private static String commandLine(long pid) {
     return text(Path.of("/proc/" + pid + "/cmdline")).replace('\0', ' ');
   }

@@ -18,14 +18,13 @@ import java.util.concurrent.ExecutionException;
 
 /** Finds and runs the machine's programs. */
 public final class Programs {
-  /** After {@code su}, root's PATH may lack these. */
+  /** The PATH plus the sbin directories, which root's PATH may lack after {@code su}. */
   private static final String PATH =
       Objects.requireNonNullElse(System.getenv("PATH"), "/usr/bin:/bin") + ":/usr/local/sbin:/usr/sbin:/sbin";
 
-  /** They are meant for the command, not for the servers and agents that it starts. */
+  /** Variables that are meant for the command, not for the servers and agents that it starts. */
   private static final List<String> WITHHELD = List.of("KEELSON_JOIN", "KEELSON_AOT_TRAINING", "NOTIFY_SOCKET");
 
-  /** How a program exited. */
   public static final class Result {
     private final int status;
     private final byte[] output;
@@ -45,12 +44,12 @@ public final class Programs {
       return output;
     }
 
-    /** None if it failed. */
+    /** Returns the lines of standard output; none if the program failed. */
     public List<String> lines() {
       return succeeded() ? new String(output, UTF_8).lines().toList() : List.of();
     }
 
-    /** In one line. */
+    /** Returns standard error as one line, or else the exit code. */
     public String complaint() {
       return errors.isBlank() ? "exit code " + status : errors.strip().replaceAll("\\s+", " ");
     }

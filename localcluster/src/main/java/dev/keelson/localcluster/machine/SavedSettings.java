@@ -17,7 +17,7 @@ public final class SavedSettings {
     return Files.isRegularFile(directory.resolve("up.conf")) || Files.isRegularFile(directory.resolve("port-base"));
   }
 
-  /** Empty if the directory has no cluster. */
+  /** Returns the settings; empty if the directory has no cluster. */
   public static Optional<Settings> read(Path directory) {
     var file = directory.resolve("up.conf");
     try {

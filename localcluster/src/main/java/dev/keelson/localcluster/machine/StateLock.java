@@ -11,7 +11,10 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import org.jspecify.annotations.Nullable;
 
-/** Lets one {@code up} or {@code down} at a time change a cluster. The lock ends with its process. */
+/**
+ * Lets one {@code up} or {@code down} at a time change a cluster. The kernel releases the file lock when the process
+ * exits. Only the command's thread uses an instance.
+ */
 public final class StateLock implements AutoCloseable {
   private final Path file;
   private final FileChannel channel;
@@ -38,7 +41,7 @@ public final class StateLock implements AutoCloseable {
     }
   }
 
-  /** Null if the command before has deleted the file, whose lock then excludes nobody. */
+  /** Returns null if the previous holder has deleted the file, because a lock on a deleted file excludes nobody. */
   private static @Nullable StateLock tryTake(Path directory, Runnable onWait) throws IOException {
     var file = directory.resolve(".lock");
     boolean isNew = !Files.exists(directory);
@@ -55,7 +58,7 @@ public final class StateLock implements AutoCloseable {
     return new StateLock(file, channel, isNew);
   }
 
-  /** On release, if it is empty by then. The same holds for a directory that was created for the lock. */
+  /** Makes {@link #close} remove the directory if it is empty, as it does for a directory that the lock created. */
   public void removeDirectory() {
     removesDirectory = true;
   }
@@ -67,7 +70,7 @@ public final class StateLock implements AutoCloseable {
       if (removesDirectory) {
         removeIfEmpty(file.resolveSibling(""));
       }
-      channel.write(ByteBuffer.allocate(1)); // tells a command that waits that the file is gone
+      channel.write(ByteBuffer.allocate(1)); // marks the file as deleted for a waiting command
     }
   }
 

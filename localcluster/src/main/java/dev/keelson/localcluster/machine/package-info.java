@@ -1,5 +1,7 @@
 /**
- * Observes the machine and executes the steps of a plan on it. The command's thread owns all state.
+ * {@link dev.keelson.localcluster.machine.Observer} inspects the machine, and
+ * {@link dev.keelson.localcluster.machine.Executor} executes the steps of a plan on it. The command's thread owns all
+ * state.
  *
  * <p>Must not know: why a step is needed, or the command line.
  */

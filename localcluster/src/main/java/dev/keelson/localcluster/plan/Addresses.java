@@ -3,8 +3,8 @@ package dev.keelson.localcluster.plan;
 /**
  * The addresses of a local cluster in one IP family. Nodes count from 0.
  *
- * @param prefix of the addresses on the hub's bridge, up to their last number
- * @param length of that network's prefix, in bits
+ * @param prefix the text that precedes the last number of each address on the hub's bridge
+ * @param length the prefix length of that network
  */
 public record Addresses(String prefix, int length, String pods, String services) {
   /** {@code network} is the value of {@link Setting#NETWORK}. */

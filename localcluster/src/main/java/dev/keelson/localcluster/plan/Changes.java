@@ -11,13 +11,13 @@ import java.util.stream.Stream;
 
 /** Combines the flags of {@code up} with the settings that the cluster remembers. */
 public final class Changes {
-  /** After a restart, pods would start on the former pod network before the agents learn of another. */
+  /** Settings that cannot change later. Restarted pods would use the old pod network before the agents see the new. */
   private static final List<Setting> FIXED =
       List.of(Setting.NODES, Setting.NETWORK, Setting.PORT_BASE, Setting.POD_NETWORK);
   private static final List<Setting> FOR_CONTAINERS = Stream.concat(Services.SWITCHES.stream(),
       Stream.of(Setting.PROXY_MODE, Setting.CLASSIC_NAMES, Setting.EGRESS, Setting.DNS)).toList();
 
-  /** Files that {@code up} would overwrite, and {@code down --wipe} delete, whoever made them. */
+  /** Names that {@code up} overwrites and {@code down --wipe} deletes, so they must not belong to anything else. */
   private static final Set<String> TELLING_FILES = Set.of("pki", "images", "join", "network", "node.sh", "node-bin");
 
   private static final Settings NEW_CLUSTER = new Settings(
@@ -26,7 +26,7 @@ public final class Changes {
   private Changes() {}
 
   /**
-   * The settings to run with.
+   * Returns the settings to run with.
    *
    * @throws UserError if the flags contradict each other or the cluster's data
    */
@@ -49,7 +49,7 @@ public final class Changes {
     return wanted;
   }
 
-  /** The variables of {@code ./dev up} hold for one start, except those that the data or the cluster's age decide. */
+  /** Returns the saved settings. {@code ./dev up} keeps only those that are tied to the cluster's data or creation. */
   private static Settings remembered(Settings saved, Running running, Caller caller) {
     var kept = new EnumMap<Setting, String>(Setting.class);
     FIXED.forEach(setting -> kept.put(setting, saved.get(setting)));
@@ -61,7 +61,7 @@ public final class Changes {
   private static Map<Setting, String> implied(Settings wanted, Map<Setting, String> given, Running running) {
     var implied = new EnumMap<Setting, String>(Setting.class);
     if (!running.nodes().isEmpty()) {
-      implied.put(Setting.CONTAINERS, "true"); // hollow nodes join those that run
+      implied.put(Setting.CONTAINERS, "true"); // hollow nodes are added to the running real nodes
     } else if (given.containsKey(Setting.HOLLOW)) {
       implied.put(Setting.CONTAINERS, Boolean.toString(wanted.number(Setting.HOLLOW) == 0));
     } else if (!running.members().isEmpty()) {

@@ -9,9 +9,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Stops a local cluster, or what an {@code up} that was killed has left of one. It needs none of the settings. */
+/** Plans the steps that stop a local cluster, or clean up after a killed {@code up}. Needs none of the settings. */
 public final class DownPlan {
-  /** These files exist while the step is under way, so that the next {@code up} completes one that was killed. */
+  /** Marker files that exist during a stop or a wipe, so that the next {@code up} completes one that was killed. */
   static final String STOPPING = ".stopping";
   private static final String WIPING = ".wiping";
 
@@ -46,7 +46,7 @@ public final class DownPlan {
     return steps;
   }
 
-  /** Before {@link #stop}: makes the nodes kill their pods, whose data is about to be deleted. */
+  /** Makes the nodes kill their pods in the following {@link #stop}, because their data is about to be deleted. */
   public static List<Step> discardPods(Layout layout) {
     return Running.NODES.stream().map(node -> mark(layout, node + "/discard-pods")).toList();
   }
@@ -60,7 +60,7 @@ public final class DownPlan {
     return new Say("stopped " + names.size() + " " + noun + (names.size() == 1 ? "" : "s"));
   }
 
-  /** Only files that {@code up} creates. The settings go last: they mark the directory as that of a cluster. */
+  /** Deletes only files that {@code up} creates. The settings go last, because they identify a cluster's directory. */
   public static List<Step> wipe(Layout layout) {
     var data = Stream.of(Running.NODES.stream(),
         Running.MEMBERS.stream().flatMap(member -> Stream.of(member + ".etcd", member + ".kubeconfig")),

@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** What {@code --egress} changes on the machine, and how that is undone. IPv4 only. */
+/** Plans the forwarding and masquerading that {@code --egress} sets up on the machine, and their removal. IPv4 only. */
 public final class EgressPlan {
   private static final String TABLE_PREFIX = "keelson-local-k";
 
@@ -16,7 +16,7 @@ public final class EgressPlan {
    */
   private static final String WAS_OFF = "keelson-local-forwarding-was-off";
 
-  /** A resolver reads no more. */
+  /** The number of name servers that a resolver reads from resolv.conf. */
   private static final int SERVERS_MAX = 3;
 
   private EgressPlan() {}
@@ -25,7 +25,7 @@ public final class EgressPlan {
     return "keelson-local-" + layout.name();
   }
 
-  /** Can be run again at any time. */
+  /** Returns idempotent steps that enable egress. */
   static List<Step> add(Layout layout, Firewall firewall) {
     var steps = new ArrayList<Step>();
     steps.add(NetworkPlan.nft("""
@@ -54,7 +54,7 @@ public final class EgressPlan {
     return steps;
   }
 
-  /** The cluster's table goes last, so that a command that is killed on the way is completed by the next one. */
+  /** Deletes the cluster's table last, so that the next command completes a removal that was killed. */
   static List<Step> remove(Layout layout, Firewall firewall) {
     var steps = new ArrayList<Step>();
     accepts(layout).filter(rule -> firewall.forwardRules().contains("-A " + rule))

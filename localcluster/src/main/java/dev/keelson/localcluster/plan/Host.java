@@ -8,7 +8,7 @@ import java.util.Set;
 /**
  * The machine that a local cluster runs on.
  *
- * @param programs those that are installed, of {@link Obstacles#programs}
+ * @param programs the installed ones among {@link Obstacles#programs}
  */
 public record Host(
     boolean isRoot, boolean allowsNamespaces, Set<String> programs, Product product, Network network,
@@ -33,14 +33,15 @@ public record Host(
    * The machine's network.
    *
    * @param routes the lines of {@code ip -4 route}
-   * @param takenPorts each with its owner's name and process, or an empty text
-   * @param resolverFiles the texts of {@code resolv.conf} and of the files that local resolvers keep behind it
+   * @param takenPorts the ports in use, each with the process that listens on it, or "" if that is unknown
+   * @param resolverFiles the contents of {@code resolv.conf} and of the files that list the upstreams of local
+   *     resolvers
    */
   public record Network(
       boolean hasIpv6, List<String> routes, Map<Integer, String> takenPorts, List<String> resolverFiles) {}
 
   /**
-   * What decides whether the machine forwards packets.
+   * The machine's settings for packet forwarding.
    *
    * @param tables the names of nftables' tables of the family ip
    * @param forwardRules the lines of {@code iptables -S FORWARD}

@@ -10,16 +10,16 @@ import java.util.stream.IntStream;
 /**
  * The names, ports and files of a local cluster. Nodes and members count from 0.
  *
- * @param directory absolute
+ * @param directory the absolute path of the cluster's directory
  */
 public record Layout(Path directory, Settings settings) {
   public static final int NODES_MAX = 3;
 
-  /** The file with the uids of those who have run {@code sudo keelson up}. */
+  /** The file with the uids of the users who have run {@code sudo keelson up}. */
   public static final String STORE_ADMINS = "store-admins";
   /** Used relative to the cluster's directory, whose path may be too long for a socket. */
   public static final String STORE_ADMINS_SOCKET = "store-admins.sock";
-  /** Marks that the members without containers use TLS between them. Those of earlier releases cannot change to it. */
+  /** Marks that bare members use peer TLS. Members created by earlier releases cannot switch to it. */
   static final String PEER_TLS = "peer-tls";
 
   /** The process that forwards ports and serves the registry proxy; also the name of its pid file and log. */
@@ -42,13 +42,13 @@ public record Layout(Path directory, Settings settings) {
     return "m" + (index + 1);
   }
 
-  /** Every namespace, cgroup, interface and table has this in its name, so they are found without any file. */
+  /** Returns the name that is part of every namespace, cgroup, interface and table, so they are found without files. */
   public String name() {
     var digest = Sha256.of(directory.toString());
     return "k" + HexFormat.of().formatHex(digest).substring(0, 5);
   }
 
-  /** Of the network namespace and the cgroup of a node or the hub. */
+  /** Returns the name of the network namespace and the cgroup of a node or the hub. */
   public String name(String part) {
     return name() + "-" + part;
   }
@@ -94,7 +94,7 @@ public record Layout(Path directory, Settings settings) {
     return clientPort(0) + 3;
   }
 
-  /** Of the built-in registry. */
+  /** The port of the built-in registry. */
   public int registryPort() {
     return clientPort(0) + 4;
   }
@@ -149,7 +149,7 @@ public record Layout(Path directory, Settings settings) {
     return file(process + ".log");
   }
 
-  /** Text in the command line of a process. A pid file outlives its process, and the number may be another's. */
+  /** Returns text that identifies the command line of a process, because the PID in a stale pid file may be reused. */
   public String signature(String process) {
     return switch (process) {
       case FORWARDER -> "HubMain " + directory + " ";

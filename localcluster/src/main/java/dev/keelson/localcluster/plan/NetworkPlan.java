@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The network of the nodes: a namespace for each, joined with each other and the machine by the hub's bridge. */
+/** Plans a network namespace for each node, and the hub's bridge that connects the nodes and the machine. */
 final class NetworkPlan {
   private NetworkPlan() {}
 
@@ -50,14 +50,14 @@ final class NetworkPlan {
   }
 
   /**
-   * Fixed, so that the neighbours' ARP entries stay valid when a node's network is created again. A bridge without an
-   * address would take that of one of its ports.
+   * Returns a fixed MAC address, so that the neighbours' ARP entries stay valid when a node's network is created again.
+   * A bridge without an address would take that of one of its ports.
    */
   private static String mac(int host) {
     return "02:00:00:00:00:%02x".formatted(host);
   }
 
-  /** The link would stay for as long as sockets linger in the namespace. A killed start may not have created it. */
+  /** Deletes the link explicitly, because lingering sockets keep a namespace alive. After a kill it may be missing. */
   static List<Step> removeNode(Layout layout, int index) {
     var node = Layout.node(index);
     return List.of(in(layout.name(Layout.HUB), ip("link delete " + node).optional()),
@@ -65,8 +65,8 @@ final class NetworkPlan {
   }
 
   /**
-   * The store knows nothing of Kubernetes' permissions, so it is for the machine and the nodes, not for pods. The
-   * second chain stops a pod before a service could give its packets the node's address.
+   * Blocks pods from the store, which does not enforce Kubernetes' permissions. The second chain stops a pod before a
+   * service could give its packets the node's address.
    */
   private static String storeRules(Layout layout) {
     return """
@@ -86,7 +86,7 @@ final class NetworkPlan {
 
   /**
    * With the classic chains, the proxy does not masquerade connections from outside to a cluster IP. An endpoint on
-   * another node would then answer the machine directly, from an address that it has not asked.
+   * another node would then answer the machine directly, from an address that the machine did not connect to.
    */
   private static String machineRules(Layout layout, boolean hasIpv6) {
     if (!layout.settings().is(Setting.CLASSIC_NAMES)) {
@@ -103,7 +103,7 @@ final class NetworkPlan {
         .collect(Collectors.joining());
   }
 
-  /** The machine reaches pods through their node, and services through any node. It may have IPv6 turned off. */
+  /** The machine reaches pods through their node, and services through any node. IPv6 routes may fail. */
   static List<Step> routes(Layout layout, boolean hasIpv6, Map<Integer, List<String>> podRanges) {
     var steps = new ArrayList<Step>();
     for (var family : layout.families(hasIpv6)) {
@@ -118,7 +118,7 @@ final class NetworkPlan {
     return steps;
   }
 
-  /** Routes go with the interface. */
+  /** Deletes the link and the namespaces. The kernel removes the routes with the link. */
   static List<Step> remove(Layout layout, Running running) {
     var commands = Stream.concat(running.hasLink() ? Stream.of("link delete " + layout.name()) : Stream.empty(),
         running.namespaces().stream().sorted().map(part -> "netns delete " + layout.name(part)));

@@ -7,7 +7,7 @@ import dev.keelson.localcluster.plan.Step.Write;
 import java.nio.file.Path;
 import java.util.List;
 
-/** The container tools that tutorials expect in a node. */
+/** Writes the {@code crictl} and {@code docker} wrappers that tutorials expect in a node. */
 final class NodePrograms {
   private NodePrograms() {}
 

@@ -11,12 +11,12 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** Says why a machine cannot run a local cluster, before anything is changed. */
+/** Checks whether a machine can run a local cluster, before anything is changed. */
 public final class Obstacles {
   /** Stands for the CNI plugins, which are not on the PATH. */
   public static final String CNI_PLUGINS = "the CNI plugins";
 
-  /** With Debian's packages. */
+  /** The required programs, and the Debian package of each. */
   private static final Map<String, String> NEEDED = Map.of("containerd", "containerd", "nft", "nftables",
       "ip", "iproute2", "conntrack", "conntrack", "nsenter", "util-linux", "unshare", "util-linux",
       "setpriv", "util-linux", "bash", "bash", CNI_PLUGINS, "containernetworking-plugins");
@@ -47,7 +47,7 @@ public final class Obstacles {
     return ports;
   }
 
-  /** Why there can be no nodes with containers. */
+  /** Returns the reason why real nodes cannot run, if there is one. */
   public static Optional<String> toContainers(Layout layout, Host host, Caller caller) {
     if (!host.isRoot()) {
       return Optional.of("only root can create nodes: run \"sudo " + caller.command("up") + "\""
@@ -112,9 +112,9 @@ public final class Obstacles {
     return network.contains("/") ? Integer.parseInt(network.substring(network.indexOf('/') + 1)) : 32;
   }
 
-  /** Refuses ports that others listen on. {@code before} has the settings of what runs. */
+  /** Fails if another program listens on a needed port. {@code before} is the layout of the running cluster. */
   public static void checkPorts(Layout layout, Layout before, Running running, Host host, Caller caller) {
-    // An up that was killed may have left the forwarder alone, and a forwarder of earlier versions is not recognised.
+    // An up that was killed may have left only the forwarder, and a forwarder of earlier versions is not recognised.
     boolean forwards = running.processes().contains(Layout.FORWARDER)
         || (!running.files().contains("up.conf") && running.namespaces().contains(Layout.HUB));
     var own = before.indexes().stream()

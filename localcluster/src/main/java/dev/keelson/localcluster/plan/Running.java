@@ -5,12 +5,12 @@ import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
- * What exists of a local cluster.
+ * The observed state of a local cluster.
  *
- * @param processes the names of those that run
- * @param namespaces the nodes and the hub, as far as they have their network namespace
+ * @param processes the names of the running processes
+ * @param namespaces the nodes and the hub whose network namespaces exist
  * @param hasLink whether the machine has its interface to the hub
- * @param files the names in the cluster's directory
+ * @param files the file names in the cluster's directory
  */
 public record Running(Set<String> processes, Set<String> namespaces, boolean hasLink, Set<String> files) {
   public static final List<String> NODES = IntStream.range(0, Layout.NODES_MAX).mapToObj(Layout::node).toList();
@@ -20,7 +20,7 @@ public record Running(Set<String> processes, Set<String> namespaces, boolean has
     return NODES.stream().filter(processes::contains).toList();
   }
 
-  /** Those without a node around them. */
+  /** Returns the running bare members, which are not inside a node. */
   List<String> members() {
     return MEMBERS.stream().filter(processes::contains).toList();
   }

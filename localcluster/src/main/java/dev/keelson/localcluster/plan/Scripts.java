@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The shell scripts that are part of the product. */
+/** Loads the bundled shell scripts, and quotes words for the shell. */
 public final class Scripts {
   private Scripts() {}
 
@@ -27,7 +27,7 @@ public final class Scripts {
     }
   }
 
-  /** One word for the shell, in quotes only if it needs them. */
+  /** Quotes a word for the shell, if it needs quotes. */
   public static String word(Object value) {
     var text = value.toString();
     return text.matches("[\\w@%+=:,./-]+") ? text : "'" + text.replace("'", "'\\''") + "'";

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** The command lines of servers and agents. Those in nodes are scripts, which anybody can read and change. */
+/** Builds the command lines of servers and agents. In a node they are scripts, which users can read and edit. */
 final class Services {
   /** The settings that are flags of the servers, with the same names. */
   static final List<Setting> SWITCHES = List.of(Setting.POD_NETWORK, Setting.DISABLE_NETWORK_POLICY,
@@ -16,7 +16,7 @@ final class Services {
   private Services() {}
 
   /**
-   * The members share one machine's memory, so each uses C1 only.
+   * Returns the script that starts a node's server. The members share one machine's memory, so each uses C1 only.
    * {@code KEELSON_JAVA_OPTS=-XX:TieredStopAtLevel=4} gives them C2 as well.
    *
    * <p>An installed server has a cgroup of its own. Here it shares one with the agent and the container runtime, whose
@@ -76,14 +76,14 @@ final class Services {
         word(ociRuntime(layout, host, index)), four.services().replaceFirst("0/.*", "10"));
   }
 
-  /** By default crun, which is faster, or runc where crun is not installed. */
+  /** Returns a node's OCI runtime. The default is crun, which is faster, or runc if crun is not installed. */
   static String ociRuntime(Layout layout, Host host, int index) {
     var names = List.of(layout.settings().find(Setting.OCI_RUNTIME)
         .orElse(host.programs().contains("crun") ? "crun" : "runc").split(","));
     return names.get(index < names.size() ? index : 0);
   }
 
-  /** A member on the machine's loopback, without a node around it. */
+  /** Returns the command line of a bare member, which runs outside any node and listens on loopback. */
   static List<String> bareMember(Layout layout, Host host, int index, boolean peerTls) {
     Function<Integer, String> peer = i -> (peerTls ? "https" : "http") + "://127.0.0.1:" + layout.peerPort(i);
     return List.of(host.product().program(), "server", "--name", Layout.member(index),
@@ -97,7 +97,7 @@ final class Services {
         removedVersions(layout));
   }
 
-  /** They use another member when theirs is gone. */
+  /** Returns the command line of the hollow nodes, which get all kubeconfigs so that they can fail over. */
   static List<String> hollow(Layout layout, Host host) {
     return List.of(host.product().program(), "hollow", "--nodes", layout.settings().get(Setting.HOLLOW),
         "--kubeconfig", list(layout.indexes(), i -> layout.kubeconfig(i).toString()));

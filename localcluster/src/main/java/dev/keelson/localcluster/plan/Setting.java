@@ -32,7 +32,7 @@ public enum Setting {
   EGRESS("false", "", matches("true|false"), "true or false"),
   DNS("", "", Setting::isAddressList, "IPv4 addresses other than loopback, separated by commas"),
   HOLLOW("0", "", matches("0|[1-9]\\d{0,5}"), "a number of nodes, such as 100"),
-  /** False if the members run without nodes around them. Follows from {@link #HOLLOW}. */
+  /** False for bare members, which run outside any node. Derived from {@link #HOLLOW}. */
   CONTAINERS("true", "", matches("true|false"), "true or false"),
   /** The file that gets the context; empty for the user's usual one. */
   KUBECONFIG("", "", matches("none|/.*"), "a file"),
@@ -68,7 +68,7 @@ public enum Setting {
     return usual;
   }
 
-  /** What a valid value looks like, if this one is not valid. An empty value stands for the default. */
+  /** Describes the valid values if this value is invalid. An empty value stands for the default. */
   public Optional<String> problem(String value) {
     return value.isEmpty() || isValid.test(value) ? Optional.empty() : Optional.of(expected);
   }

@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 /**
  * The settings of a local cluster.
  *
- * @param values those that differ from their default
+ * @param values the settings that differ from their defaults
  */
 public record Settings(Map<Setting, String> values) {
   public static final Settings DEFAULT = new Settings(Map.of());
@@ -54,7 +54,7 @@ public record Settings(Map<Setting, String> values) {
     return values.getOrDefault(setting, setting.usual());
   }
 
-  /** Empty for the default. */
+  /** Returns the value, or empty if the setting has its default. */
   public Optional<String> find(Setting setting) {
     return Optional.ofNullable(values.get(setting));
   }

@@ -11,7 +11,7 @@ public sealed interface Step {
   record Say(String text) implements Step {}
 
   /**
-   * Runs a program to its end.
+   * Runs a program and waits for it.
    *
    * @param mayFail whether the cluster works without it
    */
@@ -73,7 +73,7 @@ public sealed interface Step {
     }
   }
 
-  /** Asks processes to exit, and kills those that do not. */
+  /** Sends SIGTERM to processes, and kills those that do not exit. */
   record Stop(List<String> processes) implements Step {}
 
   record CreateGroup(String name) implements Step {}
@@ -81,7 +81,7 @@ public sealed interface Step {
   /** Kills what is still in a cgroup, and removes it. */
   record RemoveGroup(String name) implements Step {}
 
-  /** With cgroup v2, moves the process that waits for a node out of the node's top group. */
+  /** With cgroup v2, moves the parent of a node's init process out of the node's top cgroup. */
   record ClearGroup(String node) implements Step {}
 
   /** Builds the sample images, unless they are current. */

@@ -20,15 +20,16 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Starts what is missing of a local cluster. Between its parts, the caller waits for members and nodes. */
+/** Plans the steps that start the missing parts of a local cluster. The caller waits for readiness between phases. */
 public record UpPlan(Layout layout, Host host) {
   /** The cluster's secrets: those in its files, or new ones. */
   public record Secrets(String proxyKey, JoinToken serverToken, EncryptionKeys firstEncryptionKey) {}
 
   /**
-   * Stops what cannot stay as it is. Afterwards, everything that still exists is complete and has the new settings.
+   * Stops the parts that are broken or have outdated settings. Afterwards, everything that still exists is complete and
+   * has the new settings.
    *
-   * @param before the settings of what runs
+   * @param before the settings of the running cluster
    */
   public List<Step> clear(Settings before, Running running) {
     var changed = Changes.needingRestart(before, layout.settings());
@@ -82,12 +83,12 @@ public record UpPlan(Layout layout, Host host) {
     steps.addAll(networks(running, absent));
     steps.addAll(hubPrograms(running));
     absent.forEach(i -> steps.addAll(node(i)));
-    // Also for those that run: the command that started them may have been killed before this step.
+    // Running nodes too, because the command that started them may have been killed before this step.
     layout.indexes().forEach(i -> steps.add(new ClearGroup(Layout.node(i))));
     return steps;
   }
 
-  /** For scripts, which read these two without the product. */
+  /** Saves a setting in a file of its own, for shell scripts. */
   private Step saved(Setting setting) {
     return Write.readable(layout.file(setting.key()), layout.settings().get(setting) + "\n");
   }
@@ -184,18 +185,18 @@ public record UpPlan(Layout layout, Host host) {
     return "kubelet:" + (0x7000_0000 + index * count) + ":" + count + "\n";
   }
 
-  /** Agents wait for this file. Whoever can read it can add nodes. */
+  /** Agents wait for this file. It holds the join token, so it is secret. */
   public List<Step> invite(Secrets secrets) {
     return List.of(Write.secret(layout.file("join"), secrets.serverToken().bearer() + "@"
         + Services.list(layout.indexes(), i -> "https://" + layout.four().node(i) + ":6443") + "\n"));
   }
 
-  /** {@code podRanges} has those of each node. */
+  /** Adds the machine's routes to services, and to the pod CIDRs of each node. */
   public List<Step> route(Map<Integer, List<String>> podRanges) {
     return NetworkPlan.routes(layout, host.network().hasIpv6(), podRanges);
   }
 
-  /** Empty if there are to be none, or if they run. */
+  /** Starts the hollow nodes, unless none are wanted or they are already running. */
   public List<Step> startHollow(Running running) {
     int count = layout.settings().number(Setting.HOLLOW);
     if (count == 0 || running.processes().contains(Layout.HOLLOW)) {
