@@ -1,5 +1,6 @@
 /**
- * The commands with which an operator sets up machines.
+ * The commands with which an operator sets up machines. Start at the package {@code install}. Each command runs on the
+ * main thread of its own process.
  *
  * <p>Must not know: Raft and the store.
  */

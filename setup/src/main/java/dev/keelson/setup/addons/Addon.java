@@ -54,7 +54,7 @@ public record Addon(String name, String description, String usage) {
     return objects().stream().map(object -> new String(YamlText.of(object), UTF_8)).collect(joining("---\n"));
   }
 
-  /** In the order in which they are applied. */
+  /** Returns the objects in the order in which they are applied. */
   List<ObjectNode> objects() {
     return AddonManifest.read(name + ".yaml");
   }

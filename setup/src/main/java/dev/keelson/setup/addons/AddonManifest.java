@@ -22,12 +22,12 @@ import java.util.Map;
 final class AddonManifest {
   /** A field of a ConfigMap: the paths of resources that become its entries, under their file names. */
   private static final String DATA_FILES = "dataFiles";
-  /** On a pod template, so that the pods are replaced when those entries change. */
+  /** An annotation of pod templates, which replaces the pods when those entries change. */
   private static final String CHECKSUM = "keelson.dev/config-checksum";
 
   private AddonManifest() {}
 
-  /** In the order in which they are applied. */
+  /** Returns the objects in the order in which they are applied. */
   static List<ObjectNode> read(String resource) {
     try {
       var objects = ManifestText.objects(text(resource));

@@ -39,7 +39,7 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
-/** Enables and disables one add-on in a cluster. An operation that was interrupted can be repeated. */
+/** Enables and disables one add-on in a cluster, on the command's thread. An interrupted operation can be repeated. */
 public final class ClusterAddon {
   private static final Duration POLL = Duration.ofMillis(500);
 
@@ -242,7 +242,7 @@ public final class ClusterAddon {
     }
   }
 
-  /** Empty for an add-on that was enabled by a release without inventories. */
+  /** Returns the objects in the inventory; none if a release without inventories has enabled the add-on. */
   private Set<ObjectId> recorded() {
     return inventories.find(inventoryName()).map(inventory -> inventory.objects().keySet()).orElse(Set.of());
   }

@@ -40,7 +40,7 @@ public final class BackupCommand implements Callable<Integer> {
   @Spec
   private @Nullable CommandSpec spec;
 
-  /** For the subcommands that change backups, and so exclude each other. */
+  /** The flags of the subcommands that change backups, and therefore exclude each other. */
   static final class Changing {
     @Option(names = "--timeout", paramLabel = "TIME", defaultValue = "30m", converter = DurationConverter.class,
         description = "How long to wait for a backup that is already running (default: ${DEFAULT-VALUE}).")
@@ -50,7 +50,7 @@ public final class BackupCommand implements Callable<Integer> {
     private @Nullable Path kubeconfig;
   }
 
-  /** For the subcommands that decrypt a backup. */
+  /** The flags of the subcommands that decrypt a backup. */
   static final class Reading {
     @Option(names = "--token-file", paramLabel = "FILE",
         description = "File with the server token that encrypts the backup (default: this server's token).")
@@ -137,7 +137,7 @@ public final class BackupCommand implements Callable<Integer> {
     saving(options, changing, true).prune(changing.timeout);
   }
 
-  /** As {@code keelson backup save --before-upgrade}, but it fails on a machine that is not a server. */
+  /** Runs {@code keelson backup save --before-upgrade}, but fails on a machine that is not a server. */
   public static void saveBeforeUpgrade(Consumer<String> out) throws IOException, InterruptedException {
     new Saving(new ServerOptions().server(), false, out).save("upgrade", true, Duration.ofMinutes(30));
   }

@@ -16,9 +16,9 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** {@code keelson backup list}, and the choice of the newest backup. It changes nothing, and needs no server. */
+/** Implements {@code keelson backup list}, and finds the newest backup. Changes nothing, and needs no server. */
 record Inspecting(ServerOptions.Server server, Consumer<String> out) {
-  /** Not /tmp, which is often in memory. */
+  /** The directory for downloads. /tmp is unsuitable, because it is often in memory. */
   static final Path DOWNLOADS = Path.of(System.getenv().getOrDefault("TMPDIR", "/var/tmp"));
 
   private static final String ROW = "%-20s  %-12s  %-8s  %9s  %10s  %-10s  %-12s  %s";
@@ -89,7 +89,7 @@ record Inspecting(ServerOptions.Server server, Consumer<String> out) {
         : new DirectoryTarget(Path.of(place));
   }
 
-  /** The newest last, and before all those files that are named like a backup and are not one. */
+  /** Lists the backups from oldest to newest, after the unreadable files that are named like backups. */
   private static List<Found> backups(BackupTarget target) throws IOException {
     var found = new ArrayList<Found>();
     for (var file : target.list().stream().filter(entry -> !entry.name().startsWith(".")).toList()) {

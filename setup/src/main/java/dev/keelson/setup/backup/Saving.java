@@ -24,7 +24,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.function.Consumer;
 
-/** {@code keelson backup save} and {@code prune}. */
+/** Implements {@code keelson backup save} and {@code prune}. */
 final class Saving {
   private final ServerOptions.Server server;
   private final Consumer<String> out;

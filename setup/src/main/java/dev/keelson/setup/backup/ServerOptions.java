@@ -40,7 +40,9 @@ final class ServerOptions {
   @Mixin
   private BackupFlags targets = new BackupFlags();
 
-  /** @param kubeconfig of the server's administrator */
+  /**
+   * @param kubeconfig the kubeconfig of the server's administrator
+   */
   record Server(ServerFiles files, BackupFlags targets, Optional<Path> log, Path kubeconfig) {}
 
   BackupFlags givenTargets() {

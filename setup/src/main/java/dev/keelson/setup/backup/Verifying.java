@@ -24,9 +24,10 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * {@code keelson backup verify} and {@code rehearse}. They need the cluster only for volumes, which its nodes read.
+ * Implements {@code keelson backup verify} and {@code rehearse}. They need the cluster only for volumes, which its
+ * nodes read.
  *
- * @param given must open the backup; the server's own secret is used if it is the backup's
+ * @param given the token or passphrase from the command line; without one, the server's own is used if it matches
  */
 record Verifying(ServerOptions.Server server, Optional<BackupSecret> given, Consumer<String> out) {
   void verify(Optional<String> location, boolean withVolumes) throws IOException, InterruptedException {

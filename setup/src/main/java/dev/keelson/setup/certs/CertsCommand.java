@@ -28,7 +28,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** {@code keelson certs}. It reads files only, so it also works when a certificate has expired. */
+/** {@code keelson certs}: lists certificates. It reads files only, so it also works when a certificate has expired. */
 @Command(
     name = "certs",
     mixinStandardHelpOptions = true,

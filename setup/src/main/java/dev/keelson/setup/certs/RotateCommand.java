@@ -32,7 +32,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** Asks a server to take a step of a rotation, until it is done. */
+/** The subcommands that rotate a key. They request the next step from a server, and poll until it is done. */
 abstract class RotateCommand implements Callable<Integer> {
   private static final Backoff PAUSES = new Backoff(Duration.ofMillis(100), Duration.ofSeconds(2));
 

@@ -1,5 +1,6 @@
 /**
- * {@code keelson certs}: lists this machine's certificates, and rotates the cluster's keys. One thread.
+ * {@code keelson certs}: lists this machine's certificates, and rotates the cluster's keys. Start at
+ * {@link dev.keelson.setup.certs.CertsCommand}. Everything runs on the command's thread.
  *
  * <p>Must not know: the steps of a rotation, which the server takes.
  */

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** A family of Linux distributions, with its package manager and the packages that it names otherwise than Debian. */
+/** A family of Linux distributions, with its package manager and the package names that differ from Debian's. */
 enum Distribution {
   DEBIAN("apt install", Map.of()),
   FEDORA("dnf install", Map.of("conntrack", "conntrack-tools", "iproute2", "iproute", "procps", "procps-ng",

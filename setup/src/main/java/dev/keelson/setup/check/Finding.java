@@ -9,10 +9,9 @@ import java.util.Locale;
  *     message contains the remedy
  */
 public record Finding(Check check, Status status, String message, String fix) {
-  /** How serious it is. */
   public enum Status {
     OK,
-    /** The check could not be made. */
+    /** The check could not run. */
     SKIPPED,
     /** The node runs, but something may not work. */
     WARNING,
@@ -24,7 +23,7 @@ public record Finding(Check check, Status status, String message, String fix) {
     }
   }
 
-  /** For init and join. */
+  /** Formats the finding as init and join print it. */
   String text() {
     return message + (fix.isEmpty() ? "" : "\n  fix: " + fix);
   }

@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * The filter table as {@code iptables -S} prints it. Follows a new connection from another machine through INPUT. That
+ * Parses the output of {@code iptables -S}, and simulates a new connection from another machine through INPUT. That
  * machine's address is not known, so a rule for some sources may accept the connection, but never drops it.
  */
 final class IptablesRules {
@@ -18,11 +18,13 @@ final class IptablesRules {
   private static final int DEPTH_MAX = 16;
 
   private final Map<String, String> policies = new HashMap<>();
-  /** By chain; each rule is a map from option to value. */
+  /** The rules of each chain. A rule is a map from option to value. */
   private final Map<String, List<Map<String, String>>> chains = new HashMap<>();
   private final Optional<String> address;
 
-  /** @param address of this machine; a rule that accepts its network accepts its neighbours */
+  /**
+   * @param address this machine's address; a rule that accepts its network is assumed to accept the other machines
+   */
   IptablesRules(String listing, Optional<String> address) {
     this.address = address;
     for (var line : listing.lines().toList()) {
@@ -35,7 +37,7 @@ final class IptablesRules {
     }
   }
 
-  /** Without the options of the target. */
+  /** Parses the options of a rule, except those of its target. */
   private static Map<String, String> options(List<String> words) {
     var options = new HashMap<String, String>();
     for (int i = 0; i + 1 < words.size() && !options.containsKey("-j"); i++) {

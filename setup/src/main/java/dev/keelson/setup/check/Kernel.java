@@ -9,7 +9,7 @@ import java.util.List;
 
 /** Checks the kernel's version, modules, cgroups, memory and swap. */
 final class Kernel {
-  /** Less than 1 GB and 512 MB, because MemTotal excludes what firmware and kernel reserve. */
+  /** The minimum memory. It is below 1 GB and 512 MB, because MemTotal excludes what firmware and kernel reserve. */
   private static final long SERVER_MIB_MIN = 900;
   private static final long NODE_MIB_MIN = 410;
 
@@ -147,7 +147,7 @@ final class Kernel {
         || module.name().equals("br_netfilter") ? Presence.MISSING : Presence.UNKNOWN;
   }
 
-  /** What is built in has a directory in /sys/module only if it has parameters. */
+  /** A built-in module has a directory in /sys/module only if it has parameters. */
   private boolean isLoaded(KernelModule module) {
     return Files.exists(root.resolve("sys/module").resolve(module.name()))
         || (module.name().equals("br_netfilter") && Files.exists(root.resolve("proc/sys/net/bridge")));

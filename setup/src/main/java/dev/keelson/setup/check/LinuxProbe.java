@@ -22,14 +22,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** This machine. */
+/** Probes the real machine. Stateless. */
 public class LinuxProbe implements Probe {
   /** The search path of systemd's units. That of a shell may lack the sbin directories. */
   private static final String UNIT_PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
   private static final Duration CONNECT_MAX = Duration.ofSeconds(5);
   /** Long enough for a program's start on a very slow machine. */
   private static final Duration ANSWER_MAX = Duration.ofSeconds(60);
-  /** Of adjtimex(2): more than the size of struct timex, and the result for a clock that is not synchronised. */
+  /** For adjtimex(2): a buffer size that fits struct timex, and the result for an unsynchronised clock. */
   private static final int TIMEX_BYTES = 256;
   private static final int TIME_ERROR = 5;
 

@@ -10,13 +10,13 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What a machine is checked for.
+ * The role and the settings of a machine, which determine what the checks require.
  *
  * @param config its configuration, as it is or will be written
  * @param shared the settings that are equal on all servers of its cluster, as far as they are known
  * @param data the data directory of each program that it runs
  * @param configured the programs that init or join have set up before
- * @param address of the node; empty if it has none
+ * @param address the node's address; empty if it has none
  */
 public record Needs(Use use, MachineConfig config, Map<String, String> shared, Map<Program, Path> data,
     Set<Program> configured, Optional<String> address, Peers peers) {
@@ -34,8 +34,8 @@ public record Needs(Use use, MachineConfig config, Map<String, String> shared, M
   /**
    * The servers that the machine must reach, as URLs of their API.
    *
-   * @param given by the user; they may be load balancers
-   * @param members as the cluster names them
+   * @param given the URLs that the user gave, which may be load balancers
+   * @param members the URLs that the cluster reports
    * @param verified whether one of {@code given} has just answered, and its clock was compared
    */
   public record Peers(List<String> given, List<String> members, boolean verified) {

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
  * A base chain of the operator's own nftables firewall that drops by default. No rule in another table can undo that.
  *
  * @param id family, table and name, as the commands of nft take them
- * @param rules those of the chain and of the chains that it jumps to
+ * @param rules the rules of the chain and of the chains that it jumps to
  */
 record NftablesChain(String id, String hook, List<String> rules) {
   private static final Pattern PORTS = Pattern.compile("(tcp|udp|th) dport (\\{[^}]*}|\\S+)");

@@ -17,7 +17,9 @@ import java.util.stream.Stream;
 
 /** Checks that the ports on which the programs listen are free, or already theirs. */
 record Ports(Path root, Probe probe, Systemd systemd, Needs needs) {
-  /** @param flag that moves the port; empty for a port without which the program still runs */
+  /**
+   * @param flag the flag that changes the port; empty if the program also runs without the port
+   */
   private record Listener(InetSocketAddress address, String flag) {}
 
   List<Finding> check() throws IOException, InterruptedException {

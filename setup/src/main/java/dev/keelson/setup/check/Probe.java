@@ -25,7 +25,7 @@ public interface Probe {
   /** Whether a program of that name is on the search path, or at that absolute path. */
   boolean hasProgram(String program);
 
-  /** What a program prints; empty if it is missing, fails or does not finish. */
+  /** Runs a program and returns its output; empty if it is missing, fails or does not finish. */
   Optional<String> output(String... command) throws InterruptedException;
 
   /** The process that prevents listening there, such as {@code etcd (pid 512)}; empty if the port is free. */
@@ -34,12 +34,11 @@ public interface Probe {
   /** The file system of an existing path. */
   Disk disk(Path path) throws IOException;
 
-  /** Whether the kernel considers its clock synchronised. */
   boolean isClockSynchronized() throws IOException;
 
-  /** May be called by several threads. */
+  /** Tries to open a TCP connection. Thread-safe. */
   Reach connect(String host, int port);
 
-  /** How far this machine's clock is at least ahead of an HTTPS server's; empty if the server does not say. */
+  /** Returns a lower bound of how far this clock is ahead of an HTTPS server's; empty if the server sends no time. */
   Optional<Duration> clockAhead(String url) throws InterruptedException;
 }

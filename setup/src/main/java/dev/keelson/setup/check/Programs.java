@@ -15,7 +15,7 @@ record Programs(Path root, Probe probe, Needs needs, Distribution distribution) 
   private static final String INSTALL_KUBECTL =
       "install kubectl from Kubernetes' repository pkgs.k8s.io; see https://kubernetes.io/docs/tasks/tools/";
 
-  /** With the Debian package of each. */
+  /** Returns the required programs, and the Debian package of each. */
   private Map<String, String> required() {
     var packages = new LinkedHashMap<String, String>();
     if (needs.hasOwnRuntime()) {
@@ -104,7 +104,7 @@ record Programs(Path root, Probe probe, Needs needs, Distribution distribution) 
             + " is older than 1.27, and lacks commands such as \"auth whoami\"", INSTALL_KUBECTL));
   }
 
-  /** It freezes bind mounts too, and so a disk before the disk image on it, which can then never be flushed. */
+  /** Before 10.0, qemu-ga may freeze a disk before a disk image on it, which can then never be flushed. */
   private Optional<Finding> oldGuestAgent() throws InterruptedException {
     return probe.output("qemu-ga", "--version").flatMap(Version::in).filter(version -> version.isBefore(10, 0))
         .map(version -> Check.VERSIONS.warning("qemu-ga " + version.text() + " is older than 10.0, so a snapshot by the"

@@ -15,7 +15,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** Checks that the servers can be reached on each port that the machine's role needs, and compares the clocks. */
+/**
+ * Checks that the servers can be reached on each port that the machine's role needs, and compares the clocks. The
+ * command's thread owns the state; each connection attempt has its own thread.
+ */
 final class Servers {
   private static final int DEFAULT_PEER_PORT = 2380;
   private static final int HTTPS_PORT = 443;
@@ -42,7 +45,7 @@ final class Servers {
       return List.of(Check.SERVERS.skipped("no other server is known",
           "to test the connection to one: keelson check https://SERVER:6443"));
     }
-    // At the same time, because each blocked port takes seconds.
+    // Connect in parallel, because each blocked port takes seconds.
     var attempts = new LinkedHashMap<String, CompletableFuture<Probe.Reach>>();
     urls.forEach(url -> attempts.put(url, start(() -> probe.connect(host(url), port(url)))));
     reachable = urls.stream().filter(url -> requireNonNull(attempts.get(url)).join() == Probe.Reach.OPEN).toList();
@@ -105,7 +108,7 @@ final class Servers {
     return "on " + host + ": " + Firewall.ufw(ports) + "  # with firewalld: " + Firewall.firewalld(ports);
   }
 
-  /** After {@link #reachability}. */
+  /** Compares the clocks of the servers that {@link #reachability} has reached. */
   List<Finding> clocks() throws InterruptedException {
     var findings = new ArrayList<Finding>();
     for (var url : needs.peers().verified() ? List.<String>of() : reachable) {

@@ -21,10 +21,10 @@ import java.util.stream.Collectors;
 
 /** Checks the directories that the programs write to, and their file systems. */
 record Storage(MachineLayout layout, Probe probe, Needs needs, Distribution distribution) {
-  /** Too little for the first start: the store's files, the agent's reserve, and the pause image. */
+  /** The space that the first start needs: the store's files, the agent's reserve, and the pause image. */
   private static final long BYTES_MIN = 200L << 20;
   private static final long BYTES_ADVISED = 2L << 30;
-  /** overlayfs cannot keep its upper layers there. */
+  /** The file systems on which overlayfs cannot keep its upper layers. */
   private static final Pattern NO_OVERLAY = Pattern.compile("overlay|nfs.*|cifs|vfat|exfat|fuseblk");
 
   List<Finding> directories() throws IOException {

@@ -61,7 +61,7 @@ final class ConfigEditor {
     lines.subList(entry.line() - 1, Math.clamp(entry.lastLine(), entry.line(), lines.size())).clear();
   }
 
-  /** The file with these lines if they mean the wanted settings, and otherwise with new ones that do. */
+  /** Returns the file with these lines if they parse to the wanted settings, and otherwise rewrites it. */
   private static ConfigFile withLines(ConfigFile file, List<String> lines, List<Setting> wanted) throws IOException {
     try {
       var edited = parse(file, lines);

@@ -17,8 +17,8 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 
 /**
- * {@code --config} of {@code keelson server} and {@code keelson agent}. The command line is parsed a second time, with
- * the file's settings as further flags. That happens in this process, so no process list shows them.
+ * Implements {@code --config} of {@code keelson server} and {@code keelson agent}. The command line is parsed a second
+ * time, with the file's settings as further flags. That happens in this process, so no process list shows them.
  */
 public final class ConfigOption implements IExecutionStrategy {
   private static final String NAME = "--config";
@@ -69,7 +69,7 @@ public final class ConfigOption implements IExecutionStrategy {
     if (!given.contains(Keys.DATA_DIR) && Keys.find(program, Keys.DATA_DIR).filter(this::hasVariable).isEmpty()) {
       requireData(program, file, config);
     }
-    // Directly after the command's name: at the end, a flag that lacks its value would take one of these.
+    // Insert them after the command's name. At the end, a flag that lacks its value would consume one.
     var arguments = new ArrayList<>(parsed.expandedArgs());
     arguments.addAll(arguments.indexOf(program.command()) + 1, MachineConfig.flags(values.values()));
     ParseResult completed;

@@ -9,9 +9,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * Keeps a program of a machine that was set up from starting without its data, as when a disk is not mounted. A server
- * would create a second cluster, and an agent would lose its local volumes. The evidence of the setup is a marker file
- * beside the configuration, because that is not on the data disk.
+ * Prevents an installed server or agent from starting without its data, as when a disk is not mounted. A server would
+ * create a second cluster, and an agent would lose its local volumes. The evidence of the setup is a marker file beside
+ * the configuration, because that is not on the data disk.
  *
  * @param config the main configuration file
  * @param data the program's data directory
@@ -22,7 +22,7 @@ public record DataGuard(Path config, Program program, Path data) {
   /** The file that init and join write into a data directory before they start its program. */
   public static final String FINGERPRINT = "settings.sha256";
 
-  /** Exists once the program has had data. */
+  /** Returns the marker file, which exists once the program has had data. */
   public static Path marker(Path config, Program program) {
     return Path.of(config + "." + program.command() + "-initialized");
   }

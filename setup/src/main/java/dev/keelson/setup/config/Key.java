@@ -6,7 +6,7 @@ import java.util.List;
 /**
  * A key of the configuration file.
  *
- * @param name that of the flag, without dashes
+ * @param name the name of the flag, without dashes
  * @param isPath whether its values are files or directories
  * @param isEtcd whether the server passes it on to its member of the store
  */
@@ -19,7 +19,7 @@ public record Key(String name, Form form, boolean isPath, boolean isEtcd) {
     JOINED,
     /** A list that becomes a flag for each item. */
     REPEATED,
-    /** As {@link #REPEATED}, with items of the form {@code name=value}; may be written as a map. */
+    /** Like {@link #REPEATED}, with items of the form {@code name=value}; may be written as a map. */
     MAP;
 
     public boolean isList() {

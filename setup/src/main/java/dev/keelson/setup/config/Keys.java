@@ -11,13 +11,13 @@ import java.util.Set;
 import java.util.TreeMap;
 import picocli.CommandLine.Model.OptionSpec;
 
-/** All keys: the flags of the two commands, and those of etcd, which the server takes too. */
+/** The keys of the configuration file: the flags of the two commands, and those of etcd, which the server takes too. */
 public final class Keys {
   public static final String JOIN = "join";
   public static final String DATA_DIR = "data-dir";
   public static final String WITNESS = "witness";
 
-  /** With etcd's config-file, the member would ignore all other keys. */
+  /** Flags that are not settings. With etcd's config-file, the member would ignore all other keys. */
   private static final Set<String> NO_SETTINGS = Set.of("help", "version", "config-file");
 
   /** Flags that are declared as one text, but hold a list with commas. */
@@ -29,7 +29,7 @@ public final class Keys {
 
   private Keys() {}
 
-  /** Sorted by name. */
+  /** Returns the keys of a program, sorted by name. */
   public static Collection<Key> of(Program program) {
     return List.copyOf(table(program).values());
   }

@@ -27,7 +27,7 @@ import picocli.CommandLine.ParameterException;
 
 /**
  * A configuration file with its drop-ins. A later file wins over an earlier one; within a file, a section wins over the
- * top level. Mistakes are thrown as {@link UserError}, with file and line.
+ * top level. Mistakes are thrown as {@link UserError}, with file and line. Immutable, apart from one cached result.
  */
 public final class MachineConfig {
   private static final Pattern NAMED_FLAG = Pattern.compile("--([a-z0-9-]+)");
@@ -36,7 +36,7 @@ public final class MachineConfig {
   private final List<ConfigFile> dropIns;
   private final Map<String, Value> server;
   private final Map<String, Value> agent;
-  /** Several checks ask for it, and parsing is slow. */
+  /** The cached result of {@link #member()}, because several checks need it and parsing is slow. */
   private @Nullable Settings member;
 
   /** @param stored the configuration on disk, if this is an edit of it */
@@ -52,7 +52,6 @@ public final class MachineConfig {
     return read(layout.config(), true);
   }
 
-  /** A configuration without settings. */
   public static MachineConfig empty(MachineLayout layout) throws IOException {
     return new MachineConfig(ConfigParser.parse(new TextFile(layout.config().toString(), "")), List.of(),
         Optional.empty());
@@ -124,7 +123,7 @@ public final class MachineConfig {
     }
   }
 
-  /** By key, in the order in which the keys first appear. */
+  /** Returns the program's values by key, in the order in which the keys first appear. */
   public Map<String, Value> values(Program program) {
     return program == Program.SERVER ? server : agent;
   }
@@ -134,12 +133,11 @@ public final class MachineConfig {
     return Optional.ofNullable(server.get(key)).map(Value::text);
   }
 
-  /** Whether the server is only a witness. */
   public boolean isWitness() {
     return server(Keys.WITNESS).filter(Boolean::parseBoolean).isPresent();
   }
 
-  /** As {@link #server}, for the agent. */
+  /** Like {@link #server}, for the agent. */
   public Optional<String> agent(String key) {
     return Optional.ofNullable(agent.get(key)).map(Value::text);
   }
@@ -171,17 +169,17 @@ public final class MachineConfig {
         .max(Comparator.comparing(setting -> setting.section().isPresent()));
   }
 
-  /** The same with settings added to the main file, or replaced in it. Comments and other lines are kept. */
+  /** Returns a copy with settings added to or replaced in the main file. Comments and other lines are kept. */
   public MachineConfig with(String header, List<Setting> settings) {
     return new MachineConfig(ConfigEditor.edit(main, header, settings), dropIns, Optional.of(this));
   }
 
-  /** The same without a setting of the main file. */
+  /** Returns a copy without a setting of the main file. */
   public MachineConfig without(Setting setting) {
     return new MachineConfig(ConfigEditor.remove(main, setting), dropIns, Optional.of(this));
   }
 
-  /** A configuration from the texts of its main file and its drop-ins, in that order. */
+  /** Parses the texts of a main file and its drop-ins, in that order. */
   public static MachineConfig parse(List<TextFile> files) throws IOException {
     var parsed = new ArrayList<ConfigFile>();
     for (var file : files) {
@@ -245,7 +243,7 @@ public final class MachineConfig {
     }
   }
 
-  /** The error with file and line, if it is about a value from here. */
+  /** Adds file and line to an error, if it is about a value of this configuration. */
   Optional<UserError> locate(Program program, ParameterException invalid) {
     if (!(invalid.getArgSpec() instanceof OptionSpec option)) {
       return Optional.empty();
@@ -256,7 +254,7 @@ public final class MachineConfig {
         .map(value -> value.invalid(value.key().isSecret() ? "see --help for its form" : remedy));
   }
 
-  /** The error with file and line, if it names one of these values. */
+  /** Adds file and line to an error, if it names one of these values. */
   static Optional<UserError> locate(Map<String, Value> values, ConfigException invalid) {
     var message = String.valueOf(invalid.getMessage()).replace(". See 'etcd --help'.", "");
     return named(values, message).map(value -> new UserError(value.place() + ": " + message, invalid));

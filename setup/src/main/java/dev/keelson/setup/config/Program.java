@@ -18,7 +18,6 @@ public enum Program {
     return name().toLowerCase(Locale.ROOT);
   }
 
-  /** The systemd unit that runs it. */
   public Unit unit() {
     return this == SERVER ? Unit.SERVER : Unit.AGENT;
   }

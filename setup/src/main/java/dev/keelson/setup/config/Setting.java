@@ -24,7 +24,7 @@ public record Setting(Optional<Program> section, Key key, boolean appends, List<
     return section.equals(other.section) && label().equals(other.label());
   }
 
-  /** Without the values, which may be secret. */
+  /** Omits the values, which may be secret. */
   @Override
   public String toString() {
     return section.map(program -> program.command() + ".").orElse("") + label();

@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 
 /** Finds the key that was probably meant. */
 final class Suggestion {
-  /** What k3s, kubeadm and the kubelet call some settings. */
+  /** The keys for the names that k3s, kubeadm and the kubelet use. */
   private static final Map<String, String> OTHER_NAMES = Map.of(
       "token", Keys.JOIN,
       "service-cidr", "service-cluster-ip-range",
@@ -20,7 +20,7 @@ final class Suggestion {
 
   private Suggestion() {}
 
-  /** Empty if no key or section is similar. */
+  /** Returns a similar key or section, if there is one. */
   static Optional<String> forKey(String unknown) {
     var names = Arrays.stream(Program.values()).flatMap(program ->
         Stream.concat(Stream.of(program.command()), Keys.of(program).stream().map(Key::name))).toList();

@@ -15,7 +15,7 @@ public record Value(Key key, List<String> items, String place, boolean inDropIn)
     items = List.copyOf(items);
   }
 
-  /** As the flag takes it. */
+  /** Returns the items separated by commas, as the flag takes them. */
   public String text() {
     return String.join(",", items);
   }
@@ -25,7 +25,7 @@ public record Value(Key key, List<String> items, String place, boolean inDropIn)
         + key.name() + "\": " + remedy);
   }
 
-  /** Without the items, which may be secret. */
+  /** Omits the items, which may be secret. */
   @Override
   public String toString() {
     return key.name() + " (" + place + ")";

@@ -11,16 +11,13 @@ import dev.keelson.orchestrator.value.Quantity;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * Rules for values that the programs take as plain text and would only reject late in their start, when file and line
- * are no longer known.
- */
+/** Validates values that the programs would reject only late in their start, when file and line are unknown. */
 public final class ValueRules {
   private static final int PORT_MAX = 65535;
 
   private ValueRules() {}
 
-  /** What to write instead; empty if the items are valid. */
+  /** Returns a remedy for the first invalid item; empty if all are valid. */
   public static Optional<String> remedy(Key key, List<String> items) {
     return items.stream().map(item -> remedy(key, item)).flatMap(Optional::stream).findFirst();
   }

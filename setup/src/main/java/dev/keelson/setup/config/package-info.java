@@ -1,6 +1,7 @@
 /**
  * The configuration file of {@code keelson server} and {@code keelson agent}, with its drop-ins. Its keys are the flags
- * of these commands, so a new flag is a key without a change here. All objects are immutable.
+ * of these commands, so a new flag is a key without a change here. Start at
+ * {@link dev.keelson.setup.config.MachineConfig}. Everything runs on the command's thread.
  *
  * <p>Must not know: systemd, and the cluster.
  */

@@ -4,7 +4,7 @@ import java.util.Locale;
 
 /** What a command does with a machine. */
 enum Action {
-  /** init and join. */
+  /** The action of init and join. */
   SET_UP,
   REJOIN,
   RESTORE;

@@ -14,7 +14,7 @@ record AddressChange(MachineConfig stored, Request request, Host host) {
   private static final List<String> KEYS = List.of("node-ip", "advertise-address", "bind-address", "listen-peer-urls",
       "initial-advertise-peer-urls", "listen-client-urls", "advertise-client-urls", "listen-metrics-urls");
 
-  /** Changes no file. */
+  /** Returns the configuration with the current address, without writing it. */
   MachineConfig apply() throws IOException {
     var identity = Identity.in(stored);
     if (identity.isEmpty()) {

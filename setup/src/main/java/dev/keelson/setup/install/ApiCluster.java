@@ -52,7 +52,7 @@ import java.util.stream.Stream;
 import javax.net.ssl.SSLSocket;
 import org.jspecify.annotations.Nullable;
 
-/** The real cluster: on a server as its administrator, on a node with the node's credentials. */
+/** Calls the API as the administrator on a server, and as the node on a node. Only the command's thread uses it. */
 final class ApiCluster implements Cluster, AutoCloseable {
   /** Covers a server that is restarting, or has not yet signed a new token. */
   private static final Duration DISCOVERY_PATIENCE = Duration.ofSeconds(8);
@@ -61,7 +61,7 @@ final class ApiCluster implements Cluster, AutoCloseable {
   private static final List<String> UNREADY_TAINTS = List.of(Taints.NOT_READY, Taints.UNREACHABLE);
 
   private @Nullable ServerRing connection;
-  /** The kubeconfigs that {@link #connection} was opened with. The programs write them while we wait. */
+  /** The kubeconfig texts that {@link #connection} was opened with. The programs may rewrite them during a wait. */
   private String credentials = "";
 
   @Override
@@ -82,7 +82,7 @@ final class ApiCluster implements Cluster, AutoCloseable {
               RestoreNotice.isUnclaimed(node)));
     } catch (Refusal refused) {
       if (refused.reason() == Reason.FORBIDDEN) {
-        return Optional.empty(); // a token that an earlier release has made
+        return Optional.empty(); // a token from an earlier release
       }
       throw refused;
     }
@@ -200,7 +200,7 @@ final class ApiCluster implements Cluster, AutoCloseable {
               address.ip(), subset.ports().isEmpty() ? "" : String.valueOf(subset.ports().getFirst().port()))))
           .toList();
     } catch (Refusal | Unreachable _) {
-      return List.of(); // a cluster that an earlier release has made, or one that has just started
+      return List.of(); // a cluster from an earlier release, or one that has just started
     }
   }
 

@@ -20,7 +20,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code keelson check}: the checks of init and join, by themselves. */
+/** {@code keelson check}: runs only the checks of init and join. */
 @Command(
     name = "check",
     mixinStandardHelpOptions = true,

@@ -132,7 +132,7 @@ final class Checks {
     }
   }
 
-  /** Not for a restore, which may bring the file. */
+  /** Checks the encryption configuration, except before a restore, which may bring the file. */
   private void encryption() {
     var file = plan.config().server("encryption-provider-config");
     if (file.isPresent() && plan.role().isServer() && plan.replacement().isEmpty()) {
@@ -179,7 +179,7 @@ final class Checks {
     }
   }
 
-  /** Once it is configured, a server answers at the address. */
+  /** Checks that a new virtual address is unused. One that is already configured is held by a server. */
   private void virtualAddress() {
     var address = plan.config().server(Plan.VIRTUAL_ADDRESS);
     if (plan.role() == Role.FIRST_SERVER && address.isPresent()

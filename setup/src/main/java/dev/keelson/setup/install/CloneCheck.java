@@ -9,15 +9,15 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * Tells a machine with a cloned disk from one whose address has changed. Both lack their configured address, but only
- * the clone finds itself running there.
+ * Distinguishes a machine with a cloned disk from one whose address has changed. Both lack their configured address,
+ * but a clone finds the original still running there.
  */
 public final class CloneCheck {
   private CloneCheck() {}
 
   /**
-   * The name of the machine of which this one is a clone. Unless the agent has found that out before, the original must
-   * run now, and the configuration must be valid.
+   * Returns the name of the machine that this one is a clone of. Unless the agent has already detected the clone, this
+   * needs a running original and a valid configuration.
    */
   public static Optional<String> original(MachineLayout layout, Path agentData)
       throws IOException, InterruptedException {

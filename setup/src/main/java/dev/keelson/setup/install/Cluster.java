@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** What init and join ask of the cluster's API. */
+/** The API calls that init, join, rejoin and restore make. */
 interface Cluster {
   /**
    * A cluster that has accepted a ticket.
@@ -19,10 +19,10 @@ interface Cluster {
    */
   record Verified(JoinToken token, String server, List<X509Certificate> authorities, Map<String, String> settings) {}
 
-  /** Changes nothing. Throws a UserError for a wrong token, a server that does not answer, or a clock that is off. */
+  /** Verifies a ticket. Throws a UserError for a wrong token, a server that does not respond, or a wrong clock. */
   Verified verify(JoinTicket ticket) throws InterruptedException;
 
-  /** {@code unclaimed}: no agent has reported for it since the cluster was restored. */
+  /** A registered Node. It is {@code unclaimed} if no agent has reported for it since the cluster was restored. */
   record KnownNode(String uid, List<String> addresses, boolean unclaimed) {}
 
   /** The node of that name; empty if there is none, or if the token may not see it. */
@@ -31,7 +31,7 @@ interface Cluster {
   /** Whether the cluster confirms that the member is not, or no longer, one of its own. Needs a server token. */
   boolean lacksMember(Verified cluster, String id);
 
-  /** Makes these the member's peer URLs. Throws a UserError if the cluster cannot do that. */
+  /** Updates the member's peer URLs. Throws a UserError if the cluster cannot do that. */
   void moveMember(Verified cluster, String id, List<String> peerUrls);
 
   /** The number of members, if this machine's server or one that it knows has a majority. */
@@ -40,25 +40,25 @@ interface Cluster {
   /** A server that responds, and has applied writes that this machine's running server has not. */
   Optional<String> serverAhead(MachineFiles files) throws IOException, InterruptedException;
 
-  /** Whether that address and port have a certificate of this machine's cluster for the node of that name. */
+  /** Whether the node's address and this port present that node's certificate from this machine's cluster. */
   boolean servesAsNode(MachineFiles files, Identity node, int port) throws IOException;
 
-  /** Whether a server at none of these addresses reaches this machine's member, or is that member. */
+  /** Whether a server on another machine reports that this machine's member responds. */
   boolean runsMemberElsewhere(MachineFiles files, List<String> own) throws IOException, InterruptedException;
 
   /** The URLs of the cluster's API servers; none if the token may not see them. */
   List<String> servers(Verified cluster);
 
-  /** What this machine's server is waiting for; empty when it is a voting member and serves the API. */
+  /** Returns why this machine's server is not ready; empty when it is a voting member and serves the API. */
   Optional<String> serverPending(MachineFiles files);
 
-  /** What this machine's witness is waiting for; empty when a server reaches it as a voting member. */
+  /** Returns why this machine's witness is not ready; empty when a server reaches it as a voting member. */
   Optional<String> witnessPending(MachineFiles files);
 
   /** Why an agent could not join through this machine's server with that token; empty if it could. */
   Optional<String> tokenPending(MachineFiles files, JoinToken token);
 
-  /** What the node is waiting for; empty when its agent has reported Ready at or after {@code since}. */
+  /** Returns why the node is not ready; empty when its agent has reported Ready at or after {@code since}. */
   Optional<String> nodePending(MachineFiles files, String name, Instant since);
 
   /** Why a pod would be refused in the default namespace; empty if it would not. */

@@ -97,7 +97,7 @@ final class ConfigPlan {
   /**
    * Adds what the programs need and {@code config} lacks.
    *
-   * @param clusterSettings those of the cluster that the machine joins
+   * @param clusterSettings the settings of the cluster that the machine joins
    * @param own the machine's addresses
    */
   MachineConfig complete(MachineConfig config, Identity identity, Map<String, String> clusterSettings,
@@ -171,7 +171,7 @@ final class ConfigPlan {
     return address;
   }
 
-  /** The server's own defaults stay as they were, so that an upgrade changes no existing cluster. */
+  /** Adds the defaults of new clusters. The server's built-in ones stay, so that an upgrade changes no cluster. */
   static MachineConfig forNewCluster(MachineConfig config) {
     var result = withDefault(config, "failover", "fast");
     if (result.server("failover").equals(Optional.of("fast"))) {

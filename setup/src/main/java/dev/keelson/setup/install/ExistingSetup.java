@@ -18,10 +18,10 @@ import java.util.Map;
 final class ExistingSetup {
   private static final String RESET = "run \"keelson reset\" first, which deletes this machine's cluster data";
 
-  /** A member's data and the certificates are bound to these. */
+  /** The keys that cannot change, because a member's data and certificates are bound to them. */
   private static final List<String> FIXED_FOR_MEMBER =
       List.of("name", "advertise-address", "initial-advertise-peer-urls", "wal-dir");
-  /** With their defaults. Nodes and services have addresses from these. */
+  /** The address ranges, with their defaults. They cannot change, because nodes and services have addresses in them. */
   private static final Map<String, String> FIXED_FOR_CLUSTER = Map.of(
       "cluster-cidr", Needs.DEFAULT_POD_RANGE, ConfigPlan.SERVICE_RANGE, Checks.DEFAULT_SERVICE_RANGE);
 
@@ -48,7 +48,7 @@ final class ExistingSetup {
       throw new UserError(files.serverData() + " has the data of a server that was started by hand: to keep it, write"
           + " its flags into " + layout.config() + "; otherwise " + RESET);
     }
-    // Scripts repeat init, so that is no request for a new cluster.
+    // Scripts rerun init, so a rerun after a loss of the data must not create a new cluster.
     var guard = files.guard(layout, Program.SERVER);
     if (role != Role.JOINING_SERVER && role.isNode() && config.agent(Keys.JOIN).isPresent() && guard.isLost()) {
       throw guard.missing();
@@ -87,7 +87,7 @@ final class ExistingSetup {
 
   boolean hasOtherKeys(Cluster.Verified cluster) throws IOException {
     var server = files.serverAuthorities();
-    // A first server that has not yet made its keys cannot be the one that has just answered.
+    // A first server that has not yet created its keys cannot be the one that has just answered.
     boolean other = server.isEmpty() && Files.exists(files.serverToken()) && config.server(Keys.JOIN).isEmpty();
     for (var own : List.of(files.isServer() ? server : List.<X509Certificate>of(), nodeAuthorities())) {
       other |= !own.isEmpty() && Collections.disjoint(own, cluster.authorities());

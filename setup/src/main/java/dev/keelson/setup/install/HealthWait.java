@@ -23,7 +23,7 @@ import picocli.CommandLine.Parameters;
 public final class HealthWait implements Callable<Integer> {
   public static final String NAME = "await-healthy";
 
-  /** The script looks for a crash loop between two calls. */
+  /** Short, because the script checks for a crash loop between two calls. */
   private static final Duration WAIT_MAX = Duration.ofSeconds(20);
   private static final Duration POLL = Duration.ofMillis(500);
 

@@ -13,10 +13,10 @@ import java.util.Optional;
 interface Host extends Probe {
   String hostName() throws IOException;
 
-  /** Of all interfaces that are up, without loopback and link-local addresses. */
+  /** Returns the addresses of all interfaces that are up, except loopback and link-local ones. */
   List<String> addresses() throws IOException;
 
-  /** The local address of the route to a host, or without one, of the default route; empty if there is no route. */
+  /** Returns the source address of the route to a host, or else of the default route; empty without a route. */
   Optional<String> addressTowards(Optional<String> destination);
 
   /** Throws a UserError unless the address is free, and in the network of {@code own}. */
@@ -27,7 +27,7 @@ interface Host extends Probe {
 
   Instant now();
 
-  /** Since the command began; not affected by a change of the clock. */
+  /** Returns the time since the command began, from the monotonic clock. */
   Duration elapsed();
 
   /** Returns the clock that pauses between polls. */

@@ -15,20 +15,20 @@ import java.util.Optional;
  * The name and the addresses of a machine. They are written into the configuration, so that a new host name or route
  * does not change them.
  *
- * @param address of the node
- * @param advertised of the API server; differs from {@code address} only if the user says so
+ * @param address the node's address
+ * @param advertised the API server's address, which differs from {@code address} only if the user says so
  */
 record Identity(String name, String address, String advertised) {
-  /** Empty unless the configuration has a name and an address. */
+  /** Returns the configured identity; empty unless the configuration has a name and an address. */
   static Optional<Identity> in(MachineConfig config) {
     return config.agent("node-name").flatMap(name -> nodeIp(config)
         .map(address -> new Identity(name, address, config.server("advertise-address").orElse(address))));
   }
 
   /**
-   * From the flags, else from the configuration, else from the machine.
+   * Takes each value from the flags, else from the configuration, else from the machine.
    *
-   * @param joinedName in the node's certificate, if it has one
+   * @param joinedName the name in the node's certificate, if it has one
    * @param server the URL of a server of the cluster, if there is one
    */
   static Identity choose(Request request, MachineConfig config, Host host, Optional<String> joinedName,
@@ -91,7 +91,7 @@ record Identity(String name, String address, String advertised) {
     return "https:" + authority(address) + port;
   }
 
-  /** As it stands in a URL, between the scheme and the port. */
+  /** Returns the part of a URL between the scheme and the port. */
   static String authority(String address) {
     return "//" + (address.contains(":") ? "[" + address + "]" : address) + ":";
   }

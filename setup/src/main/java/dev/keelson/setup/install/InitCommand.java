@@ -16,7 +16,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** {@code keelson init}: the first machine of a cluster. */
+/** {@code keelson init}: sets up the first machine of a cluster. */
 @Command(
     name = "init",
     mixinStandardHelpOptions = true,

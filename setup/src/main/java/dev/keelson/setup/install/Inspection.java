@@ -33,7 +33,7 @@ import java.util.Set;
 
 /**
  * The steps of {@code keelson check}. Where init and join stop at a wrong setting, address or token, it records a
- * finding and goes on with what it knows. For one run.
+ * finding and continues. The command's thread uses an instance for one run.
  */
 final class Inspection {
   private final MachineLayout layout;
@@ -171,7 +171,7 @@ final class Inspection {
     return Optional.empty();
   }
 
-  /** The message has the exact remedy. */
+  /** Creates a finding with a general fix, because the message already contains the specific remedy. */
   private Finding finding(Check check, String message) throws IOException {
     if (!host.isRoot() && message.toLowerCase(Locale.ROOT).contains("permission denied")) {
       return check.skipped(message.replace("; run the command as root", ""), MachineChecks.AS_ROOT);

@@ -30,9 +30,9 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * The steps of init, join, rejoin and restore: plan, check, write, start, wait. Nothing is changed before all checks
- * have passed. A program with outdated settings is stopped before its fingerprint is written, so after a kill at any
- * point it either runs with the settings of its fingerprint or is stopped, and the next run can finish.
+ * Runs the steps of init, join, rejoin and restore: plan, check, write, start, wait. Nothing is changed before all
+ * checks have passed. A program with outdated settings is stopped before its fingerprint is written, so after a kill at
+ * any point it either runs with the settings of its fingerprint or is stopped, and the next run can finish.
  */
 final class Installer {
   private final MachineLayout layout;
@@ -49,7 +49,6 @@ final class Installer {
     this.progress = new Progress(out, host);
   }
 
-  /** A command's work. */
   @FunctionalInterface
   interface Job {
     void run(Installer installer) throws IOException, InterruptedException;
@@ -62,7 +61,7 @@ final class Installer {
     }
   }
 
-  /** init and join. */
+  /** Runs init or join. */
   void run(Request request) throws IOException, InterruptedException {
     try (var _ = lock()) {
       CloneCheck.refuseClone(layout, host, cluster);
@@ -100,7 +99,7 @@ final class Installer {
     }
   }
 
-  /** Makes the plan of a restore. */
+  /** Creates the plan of a restore. */
   @FunctionalInterface
   interface RestoreSource {
     Plan plan(RestorePlanner planner) throws IOException, InterruptedException;
@@ -267,8 +266,8 @@ final class Installer {
   }
 
   /**
-   * Only for a new cluster, before its first Secret; one that exists has "keelson secrets rotate". Servers that found a
-   * cluster together would each get another key.
+   * Generates the encryption key of a new cluster; an existing cluster uses "keelson secrets rotate". Skipped if
+   * several servers found the cluster together, because each would get a different key.
    */
   private void writeEncryptionKey(Plan plan) throws IOException {
     var file = plan.files().pki().resolve(SharedKeyFiles.ENCRYPTION);

@@ -15,7 +15,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code keelson join}: a further machine of a cluster. */
+/** {@code keelson join}: adds this machine to a cluster. */
 @Command(
     name = "join",
     mixinStandardHelpOptions = true,

@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The tokens of a first server, and the commands with which other machines join it. */
+/** Manages the join tokens of a first server, and formats the commands with which other machines join it. */
 final class JoinLines {
   static final Duration NODE_TOKEN_LIFETIME = Duration.ofDays(1);
 
@@ -45,12 +45,12 @@ final class JoinLines {
     }
   }
 
-  /** For a server that has not been started since {@link #writeTokens}. */
+  /** Returns the commands for a server that has not been started since {@link #writeTokens}. */
   String beforeStart() throws IOException {
     return lines(JoinToken.read(plan.files().nodeToken()).orElseThrow(), "for 24 hours after the server starts");
   }
 
-  /** For a server that runs. Replaces the node token if it has expired, or is about to. */
+  /** Returns the commands for a running server. Replaces the node token if it has expired, or is about to. */
   String current() throws IOException, InterruptedException {
     var files = plan.files();
     var token = JoinToken.parse(TextFile.textIfExists(files.nodeToken()).strip());

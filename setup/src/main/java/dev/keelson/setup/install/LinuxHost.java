@@ -23,7 +23,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 
-/** This machine. */
+/** The {@link Host} of the real machine. */
 final class LinuxHost extends LinuxProbe implements Host {
   private static final int DISCARD_PORT = 9;
 

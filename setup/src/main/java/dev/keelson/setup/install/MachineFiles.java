@@ -23,7 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Where the programs of a configuration keep their files, and what is there now. */
+/** Locates and inspects the files of the server and the agent for a configuration. */
 record MachineFiles(Path serverData, Path pki, Path adminKubeconfig, Path agentData) {
   static MachineFiles of(MachineLayout layout, MachineConfig config) {
     var serverData = config.server(Keys.DATA_DIR).map(Path::of).orElse(layout.serverData());
@@ -68,7 +68,7 @@ record MachineFiles(Path serverData, Path pki, Path adminKubeconfig, Path agentD
     return Files.exists(serverData.resolve("member"));
   }
 
-  /** In hexadecimal; empty if there is no member, or its identity is damaged. */
+  /** Returns the member ID in hexadecimal; empty if there is no member, or its identity is damaged. */
   Optional<String> memberId() {
     try {
       return DataDirectory.unlocked(serverData).identity().map(identity -> Long.toHexString(identity.memberId()));
@@ -93,7 +93,7 @@ record MachineFiles(Path serverData, Path pki, Path adminKubeconfig, Path agentD
     return Files.exists(agentData.resolve("removed"));
   }
 
-  /** Empty before the server has its keys. */
+  /** Returns the CAs that the server trusts; none before it has its keys. */
   List<X509Certificate> serverAuthorities() throws IOException {
     try {
       var admin = Kubeconfig.read(adminKubeconfig);
@@ -110,7 +110,7 @@ record MachineFiles(Path serverData, Path pki, Path adminKubeconfig, Path agentD
     return membership().kubeconfigs();
   }
 
-  /** Empty before the agent has joined, and if the file is damaged, so that a rejoin replaces it. */
+  /** Reads the node's kubeconfig; empty before the agent has joined, or if it is damaged and needs a rejoin. */
   Optional<Kubeconfig> nodeCredentials() throws IOException {
     var files = nodeKubeconfigs();
     try {

@@ -7,12 +7,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a machine will be after the command. It is complete and checked before anything is changed.
+ * The desired state of the machine. It is complete and checked before anything is changed.
  *
  * @param stored the configuration on disk
  * @param config the configuration to write
  * @param cluster the cluster to join; empty for init, and when the same join is repeated
- * @param serverToken of a server
+ * @param serverToken the server token, if the machine is a server
  * @param replacement what is moved aside first; the programs are then restarted in any case
  */
 record Plan(Action action, Role role, Identity identity, MachineConfig stored, MachineConfig config, MachineFiles files,

@@ -18,7 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Makes the {@link Plan} from the request, the machine and the cluster. It changes nothing. */
+/** Computes the {@link Plan} from the request, the machine and the cluster. It changes nothing. */
 final class Planner {
   private final MachineLayout layout;
   private final Host host;
@@ -73,7 +73,7 @@ final class Planner {
         Optional.of(Replacement.of(outdated)).filter(_ -> rejoins || !outdated.isEmpty()));
   }
 
-  /** Empty for a repeated join, which must work although its token has expired, or its server is gone. */
+  /** Verifies the ticket; empty for a repeated join, which must work with an expired token or a lost server. */
   private Optional<Cluster.Verified> contact(Request request, JoinTicket ticket, MachineConfig stored,
       MachineFiles files) throws IOException, InterruptedException {
     boolean isRepeated = isConfigured(request.role(), ticket, stored) && hasJoined(request.role(), files)
@@ -95,7 +95,7 @@ final class Planner {
     return files.memberId().filter(id -> cluster.lacksMember(joined, id)).isPresent();
   }
 
-  /** What the cluster no longer accepts of this machine. Refuses a machine of another cluster. */
+  /** Returns the parts of this machine that the cluster no longer accepts. Refuses a machine of another cluster. */
   private Set<Part> outdated(Request request, Cluster.Verified joined, MachineConfig config, MachineFiles files)
       throws IOException {
     var existing = new ExistingSetup(layout, config);
@@ -162,7 +162,7 @@ final class Planner {
     return role.isServer() ? config.server(Keys.JOIN) : config.agent(Keys.JOIN);
   }
 
-  /** For a node, without the key of a server token: a node that is broken into must not yield the cluster's keys. */
+  /** Parses the ticket. A node drops the key of a server token, so that it cannot reveal the cluster's keys. */
   static JoinTicket ticket(Request request, MachineConfig config) {
     var text = request.ticket().or(() -> configured(request.role(), config)).orElseThrow(() -> new UserError(
         "give the cluster to join as TOKEN@https://SERVER:6443; \"keelson init\" has printed it, and \"keelson token"

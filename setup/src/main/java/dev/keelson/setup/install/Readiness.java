@@ -12,12 +12,12 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 
-/** Waits until the started programs can run pods. */
+/** Waits on the command's thread until the started programs can run pods. */
 final class Readiness {
-  /** The one reason that ends the wait: the user installs the pod network after this command. */
+  /** The only pending reason that counts as ready, because the user installs the pod network after this command. */
   static final String NO_POD_NETWORK = "no pod network is installed";
   private static final Duration POLL = Duration.ofMillis(100);
-  /** Each look at a unit runs systemctl, and the programs need the processors. */
+  /** Longer than {@link #POLL}, because each check of a unit runs systemctl, and the programs need the CPU. */
   private static final Duration UNIT_POLL = Duration.ofSeconds(1);
   private static final Duration FIRST_REMINDER = Duration.ofSeconds(15);
   private static final Duration REMINDER = Duration.ofSeconds(30);
@@ -40,7 +40,9 @@ final class Readiness {
     this.deadline = host.elapsed().plus(timeout);
   }
 
-  /** @param agentStart earlier reports of the node do not count, because they are those of another process */
+  /**
+   * @param agentStart the start of the agent; earlier reports of the node come from a previous process
+   */
   void await(Instant agentStart) throws IOException, InterruptedException {
     var files = plan.files();
     var name = plan.identity().name();

@@ -13,7 +13,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code keelson rejoin}: a machine whose certificate has expired, or whose address has changed. */
+/** {@code keelson rejoin}: brings back a machine whose certificate has expired or whose address has changed. */
 @Command(
     name = "rejoin",
     mixinStandardHelpOptions = true,

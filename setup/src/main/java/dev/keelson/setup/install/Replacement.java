@@ -24,20 +24,20 @@ import java.util.stream.Stream;
  * Moves the state of a machine aside while its programs are stopped, and puts a restored one in its place. Pods and
  * local volumes are not touched. After an interruption, the next run finds what is left to move.
  *
- * @param backup its keys replace the {@link Part#KEYS}
+ * @param backup the contents of a backup, whose keys replace the {@link Part#KEYS}
  * @param source present if the {@link Staging} has a new member: the name of its backup, or empty for own data
  */
 record Replacement(Set<Part> parts, Contents backup, Optional<String> source) {
-  /** With the time, the name of a directory for what is moved aside. */
+  /** The prefix of the directories for what is moved aside. A timestamp follows it. */
   static final String PREFIX = "replaced-";
 
-  /** The names of the server's certificate that its operator has added. */
+  /** The file with the names that the operator has added to the server's certificate. */
   static final String NAMES_FILE = "apiserver.san";
 
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("uuuuMMdd-HHmmss", Locale.ROOT).withZone(ZoneOffset.UTC);
 
-  /** The agent must not fail over to a server with old data, so its credentials take the known servers along. */
+  /** The state to move aside. Credentials include the known servers, so the agent cannot fail over to old data. */
   enum Part { MEMBER, KEYS, NODE_CREDENTIALS, KNOWN_SERVERS }
 
   static Replacement of(Set<Part> parts) {
@@ -88,7 +88,7 @@ record Replacement(Set<Part> parts, Contents backup, Optional<String> source) {
     aside.ifPresent(directory -> progress.step("The server's former data, keys and settings are in " + directory));
   }
 
-  /** A file that the machine has is the operator's, and stays. */
+  /** Writes the backup's files that settings refer to. An existing file belongs to the operator, and stays. */
   private void addNamedFiles(Path pki, Progress progress) throws IOException {
     for (var named : new TreeMap<>(backup.named()).entrySet()) {
       var file = pki.resolve(named.getKey());
@@ -100,7 +100,7 @@ record Replacement(Set<Part> parts, Contents backup, Optional<String> source) {
     }
   }
 
-  /** Copies, because these directories may be on other disks, and hold files of the operator. */
+  /** Copies the keys and the configuration. Their directories may be on other disks, or hold the operator's files. */
   private static Path keepCopies(MachineLayout layout, MachineFiles files, String name) throws IOException {
     var aside = create(files.serverData(), name);
     for (var key : keyFiles()) {

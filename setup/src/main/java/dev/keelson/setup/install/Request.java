@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What the command line asks for.
+ * The parsed command line of init, join, rejoin or restore.
  *
  * @param ticket {@code TOKEN@URL} as it was typed; if empty, {@code join} takes it from the configuration
  * @param flags values for the configuration file, by key
@@ -22,7 +22,7 @@ record Request(Action action, Role role, Optional<String> ticket, Map<String, Li
     return new Request(action, other, ticket, flags, timeout, ignored);
   }
 
-  /** The same without the flags whose keys begin with {@code prefix}. */
+  /** Returns a copy without the flags whose keys begin with {@code prefix}. */
   Request without(String prefix) {
     var rest = new LinkedHashMap<>(flags);
     rest.keySet().removeIf(key -> key.startsWith(prefix));

@@ -25,7 +25,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code keelson restore}: a cluster from a backup, or from the data of a server that has lost the others. */
+/** {@code keelson restore}: restores a cluster from a backup, or from the data of a surviving server. */
 @Command(
     name = "restore",
     mixinStandardHelpOptions = true,

@@ -35,8 +35,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Makes the {@link Plan} of a restore, and builds the new member in the {@link Staging}. Closing it removes that
- * member unless it has been put in place, so a restore that is refused leaves nothing behind.
+ * Computes the {@link Plan} of a restore, and builds the new member in the {@link Staging}. Closing it removes that
+ * member unless it has been put in place, so a restore that is refused leaves nothing behind. Only the command's thread
+ * uses it.
  */
 final class RestorePlanner implements AutoCloseable {
   /** Twice the free space below which a member refuses writes. */
@@ -78,12 +79,11 @@ final class RestorePlanner implements AutoCloseable {
     return JoinToken.read(files.serverToken());
   }
 
-  /** How this machine saves its own backups. */
   ScheduleFlags backupSettings() {
     return ScheduleFlags.among(own.flags(Program.SERVER));
   }
 
-  /** A download goes to the disk that needs room for the store anyway, and has no name there. */
+  /** Opens a backup. A download goes to an unlinked file on the data disk, which needs room for the store anyway. */
   BackupFile open(String location, S3Flags s3) throws IOException {
     if (S3Url.isOne(location)) {
       s3.check();
@@ -147,7 +147,8 @@ final class RestorePlanner implements AutoCloseable {
   }
 
   /**
-   * After the loss of the majority, for the only server at a new address, and to continue any restore.
+   * Plans a restore from this server's own data: after the loss of the majority, for the only server at a new address,
+   * or to continue an interrupted restore.
    *
    * @param allowsOlder whether another surviving server may have more writes
    */
@@ -188,7 +189,7 @@ final class RestorePlanner implements AutoCloseable {
     return found(plan(config, serverToken(), Optional.of(replacement)));
   }
 
-  /** The only server of a cluster has its majority, and acknowledges writes until it is stopped. */
+  /** Copies the data again after the stop, because a cluster's only server acknowledges writes until it is stopped. */
   void catchUp(Plan plan) throws IOException {
     if (sourceTakesWrites) {
       progress.step("Copying this server's data again, with its last writes");
@@ -239,7 +240,9 @@ final class RestorePlanner implements AutoCloseable {
     return plan;
   }
 
-  /** @param bytes that the step writes, as far as that is known */
+  /**
+   * @param bytes the number of bytes that the step writes, or 0 if it is not known
+   */
   private void stage(long bytes, Step step) throws IOException {
     Installer.createPrivate(files.serverData());
     var member = files.serverData().resolve("member");

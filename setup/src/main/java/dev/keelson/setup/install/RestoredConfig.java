@@ -33,20 +33,20 @@ record RestoredConfig(MachineConfig own, Request request) {
       + "|(advertise|bind|healthz-bind)-address|(data|wal|cert)-dir|(listen|advertise)-.*-urls|initial-.*|discovery.*"
       + "|node-external-ip|witness|force-new-cluster|replace-cluster-.*");
 
-  /** The other settings of an agent are its machine's. */
+  /** The agent settings that are the same in the whole cluster. All others belong to the machine. */
   private static final Set<String> OF_ALL_AGENTS = Set.of("cluster-dns", "cluster-domain");
 
   private static final String MAIN = "config.yaml";
   private static final String NAMES = "tls-san";
   private static final String ENCRYPTION = "encryption-provider-config";
 
-  /** The server founds the cluster now. */
+  /** Removes the server's join ticket, because the server now founds the cluster. */
   MachineConfig withoutJoin() {
     return own.inMainFile(Program.SERVER, Keys.JOIN).map(own::without).orElse(own);
   }
 
   /**
-   * With the settings of a backup.
+   * Returns the configuration with the settings of a backup.
    *
    * @param pki this machine's certificate directory
    * @param replacesCluster whether the machine's settings are those of another cluster
@@ -85,7 +85,7 @@ record RestoredConfig(MachineConfig own, Request request) {
     return isPortable(value) && (program == Program.SERVER || OF_ALL_AGENTS.contains(value.key().name()));
   }
 
-  /** A server that has joined inherits the names of its certificate, and has them only in that file. */
+  /** Sets tls-san from the names file, the only place where a joined server has the names that it inherited. */
   static MachineConfig withNames(MachineConfig config, String namesFile) {
     var names = namesFile.lines().filter(line -> !line.isBlank()).toList();
     return names.isEmpty() || config.server(NAMES).isPresent() ? config : config.with(ConfigPlan.HEADER, List.of(

@@ -21,7 +21,7 @@ enum Role {
     return this != NODE;
   }
 
-  /** In the order in which they are started. */
+  /** Returns the programs in the order in which they are started. */
   List<Program> programs() {
     return switch (this) {
       case FIRST_SERVER, JOINING_SERVER -> List.of(Program.SERVER, Program.AGENT);

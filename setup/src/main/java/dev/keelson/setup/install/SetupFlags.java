@@ -22,8 +22,8 @@ import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 
 /**
- * The flags of init and join. Every key of the configuration file is one. Those that most users need are declared here
- * for the help text; {@link #request} reads the values of all from the parse result, not from the fields.
+ * The flags of init and join. Every key of the configuration file is accepted as a flag. Those that most users need are
+ * declared here for the help text; {@link #request} reads the values of all from the parse result, not from the fields.
  */
 final class SetupFlags {
   static final String FOOTER = "Every other flag of \"keelson server\" and \"keelson agent\" is accepted too, and"
@@ -77,7 +77,7 @@ final class SetupFlags {
       description = IGNORE_HELP)
   List<String> ignored = List.of();
 
-  /** Adds those of the remaining keys that are given as hidden options. Picocli takes long to add hundreds. */
+  /** Adds a hidden option for each other key on the command line. Adding hundreds would slow picocli down. */
   static final class GivenKeys implements IParameterPreprocessor {
     @Override
     public boolean preprocess(Stack<String> words, CommandSpec command, @Nullable ArgSpec argument,

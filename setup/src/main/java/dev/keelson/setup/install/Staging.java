@@ -25,7 +25,7 @@ record Staging(Path serverData) {
     AtomicFile.writeSecret(source(), backup);
   }
 
-  /** The argument of {@link #begin}, until {@link #finish}. */
+  /** Returns the argument of {@link #begin} while a replacement is unfinished. */
   Optional<String> begun() throws IOException {
     return Files.exists(source()) ? Optional.of(Files.readString(source())) : Optional.empty();
   }

@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Starts the units of the programs, and notices when one fails. */
+/** Starts the units of the programs, and notices when one fails. Only the command's thread uses it. */
 final class Units {
   /** systemd restarts a program, and one failure may be chance. */
   private static final int FAILURES_MAX = 2;
@@ -88,7 +88,7 @@ final class Units {
           .orElse("it has logged no error") + " (its log: journalctl -u " + unit + "; then run \"" + command
           + "\" again, or \"keelson reset\")");
     }
-    // Before that, it may be waiting for the network.
+    // A unit that has not run yet may be waiting for the network.
     if (state.isStopped() && seenRunning.contains(program)) {
       throw new UserError(unit + " was stopped: run \"" + command + "\" again");
     }

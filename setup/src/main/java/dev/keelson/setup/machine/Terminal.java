@@ -7,11 +7,11 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Questions to the user of a command. */
+/** Prompts the user of a command. */
 public final class Terminal {
   private Terminal() {}
 
-  /** Only the input counts: the output may go through a pipe while somebody watches. */
+  /** Whether standard input is a terminal. The output may be piped even while a user watches. */
   public static boolean isInteractive() {
     try {
       return Files.readSymbolicLink(Path.of("/proc/self/fd/0")).toString().matches("/dev/(pts/.*|tty.*|console)");

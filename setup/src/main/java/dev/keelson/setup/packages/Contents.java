@@ -16,7 +16,7 @@ final class Contents {
   private static final Pattern BASE_JAR = Pattern.compile("(|.*/)lib/keelson-base-([^/]+?)(-SNAPSHOT)?\\.jar");
   private static final int BUFFER_BYTES = 64 << 10;
   private static final int CONTROL_BYTES_MAX = 64 << 10;
-  /** Up to and including the field e_machine. */
+  /** The length of an ELF header up to the end of the field e_machine. */
   private static final int ELF_HEADER_BYTES = 20;
 
   private String control = "";
@@ -63,7 +63,7 @@ final class Contents {
     return header.endsWith("3e00") ? "amd64" : header.endsWith("b700") ? "arm64" : "another processor";
   }
 
-  /** Of a Debian control file. */
+  /** Returns a field of the Debian control file. */
   String field(String name) {
     return control.lines().filter(line -> line.startsWith(name + ":")).findFirst()
         .map(line -> line.substring(name.length() + 1).strip()).orElse("");

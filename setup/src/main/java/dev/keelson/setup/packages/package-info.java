@@ -1,7 +1,7 @@
 /**
  * Reads and checks Keelson's packages without running or unpacking them.
  *
- * <p>Enter at {@link dev.keelson.setup.packages.PackageFile}. No state.
+ * <p>Start at {@link dev.keelson.setup.packages.PackageFile}. Everything runs on the caller's thread.
  *
  * <p>Must not know: clusters, or what is installed.
  */

@@ -21,13 +21,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 
-/** Cordons a node, evicts its pods, and waits until they have stopped. */
+/** Cordons a node, evicts its pods, and waits until they have stopped. Only the command's thread uses it. */
 final class Drain {
   static final String LEASES = "kube-node-lease";
   private static final Duration POLL = Duration.ofMillis(500);
   /** An agent renews its lease every ten seconds. The node controller takes much longer to notice that it is dead. */
   private static final Duration SILENCE_MAX = Duration.ofSeconds(15);
-  /** A longer Lease is renewed less often, as in a large cluster. */
+  /** The default duration of a node's Lease. A longer one, as in a large cluster, is renewed less often. */
   private static final int USUAL_LEASE_SECONDS = 40;
 
   private final ApiClient client;

@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 
 /** The Node and the member of one machine. It may have either, or neither. */
 record Machine(Optional<Node> node, Optional<ClusterMember> member) {
-  /** By the name of a node, or the name or id of a member. If the two have different names, the address links them. */
+  /** Finds a machine by node name, member name or member ID. The address links a node and member named differently. */
   static Machine find(String name, List<Node> nodes, List<ClusterMember> members) {
     var named = members.stream().filter(member -> member.name().equals(name) || member.id().equals(name)).toList();
     if (named.size() > 1) {
@@ -33,7 +33,7 @@ record Machine(Optional<Node> node, Optional<ClusterMember> member) {
                 && (!each.type().equals("ExternalIP") || member.name().equals(node.name())))) {
       return false;
     }
-    // One that has a namesake belongs to that.
+    // A member and a node with the same name belong together, and to nothing else.
     return member.name().equals(node.name())
         || (nodes.stream().noneMatch(each -> each.name().equals(member.name()))
             && members.stream().noneMatch(each -> each.name().equals(node.name())));

@@ -73,7 +73,7 @@ record MemberRemoval(Servers servers, ClusterMember member) {
     }
   }
 
-  /** Only saves time: the servers drop the address by themselves within half a minute. */
+  /** Removes the address from the endpoints at once. The servers would drop it by themselves within half a minute. */
   private void withdraw(ServerView view) {
     var address = member.address();
     if (view.self().equals(member.id()) || IpSyntax.parse(address).isEmpty()

@@ -24,7 +24,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code keelson remove}. */
+/** {@code keelson remove}: removes a machine from its cluster. */
 @Command(
     name = "remove",
     mixinStandardHelpOptions = true,

@@ -56,7 +56,7 @@ record VolumeRescue(RestClient client, Consumer<String> progress) {
     }
   }
 
-  /** The next copy does not wait for the pods of the last to stop, which takes as long as their author likes. */
+  /** Starts each copy without waiting for the pods of the previous one to stop, which can take arbitrarily long. */
   private void moveAll(String node, String target) throws IOException, InterruptedException {
     var moving = new Moving(client, progress);
     // The node may get new claims meanwhile.

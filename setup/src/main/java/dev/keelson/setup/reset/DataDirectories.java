@@ -28,7 +28,7 @@ record DataDirectories(MachineLayout layout, OwnedFiles files, Consumer<String> 
           FileRoutes.DIRECTORY, Installation.IMAGE_SCRATCH);
   /** Directories that may be on a disk of their own, and hold no data of users. */
   private static final List<String> MOUNTABLE = List.of("member", "containerd", "pods");
-  /** With the drafts that a killed process leaves. */
+  /** The names of key files, including the temporary files that a killed process leaves. */
   private static final Pattern KEYS = Pattern.compile("((ca|apiserver|peer|front-proxy-ca|front-proxy-client)"
       + "(-next|-previous|-cross)?\\.(crt|key)|sa(-next|-previous)?\\.(key|pub)|encryption-config\\.yaml"
       + "|keys-generation|\\.pending-keys|(admin|controller-manager|scheduler)\\.conf|server-token|initial-node-token"
@@ -36,7 +36,7 @@ record DataDirectories(MachineLayout layout, OwnedFiles files, Consumer<String> 
   /** Ratis names the directory of a log after the group's UUID. */
   private static final Pattern LOG = Pattern.compile("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
 
-  /** What a restore or a join has moved aside. It has the cluster's keys. */
+  /** The directories that a restore or a join has moved aside. They contain the cluster's keys. */
   private static final Pattern REPLACED = Pattern.compile("replaced-\\d{8}-\\d{6}(-\\d+)?");
 
   void deleteServer(Installation installation) throws IOException {

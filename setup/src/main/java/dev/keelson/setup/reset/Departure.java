@@ -19,7 +19,7 @@ import java.util.function.Consumer;
 
 /** Takes a server that is being reset out of its cluster: a member that is gone still counts for the majority. */
 record Departure(Installation installation, Consumer<String> progress) {
-  /** Never fails, since a reset is also the way out of a broken cluster. Says what is left to do. */
+  /** Tries to leave, and prints what is left to do. Never fails, because a reset must work in a broken cluster. */
   void run() throws InterruptedException {
     if (Files.exists(installation.agentData().resolve(StoredRegistration.REMOVED_FILE))) {
       return;

@@ -23,7 +23,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/** The steps of a reset. Each can be repeated, and what a later one needs is deleted only after it. */
+/** Runs the steps of a reset. Each is idempotent, and nothing is deleted while a later step needs it. */
 final class Reset {
   /** A server hands its leadership over, and an agent stops its containerd. */
   private static final Duration STOP_MAX = Duration.ofSeconds(15);
@@ -109,7 +109,7 @@ final class Reset {
         try {
           Files.deleteIfExists(hierarchy.resolve("system.slice").resolve(unit.fileName()));
         } catch (FileSystemException _) {
-          // It is no hierarchy, or systemd still uses the group.
+          // It is not a hierarchy, or systemd still uses the group.
         }
       }
     }

@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code keelson reset}. */
+/** {@code keelson reset}: stops Keelson on this machine, and deletes its pods, data and configuration. */
 @Command(
     name = "reset",
     mixinStandardHelpOptions = true,

@@ -24,10 +24,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** The encryption of a cluster's Secrets, through whichever server responds. One thread. */
+/** Shows and rotates the encryption of a cluster's Secrets through any server. Only the command's thread uses it. */
 public final class ClusterSecrets {
   private static final Duration PAUSE = Duration.ofMillis(200);
-  /** A confirmation takes a moment; only a longer wait is worth a line. So often, progress is printed too. */
+  /** The shortest interval between two lines of progress within a stage. */
   private static final Duration QUIET = Duration.ofSeconds(3);
   private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -168,7 +168,7 @@ public final class ClusterSecrets {
         : String.valueOf(failed.getMessage()), failed);
   }
 
-  /** Prints each stage once, and what lies between them at most every few seconds. */
+  /** Prints each stage once, and other progress at most every few seconds. */
   private final class Lines {
     private Stage stage = Stage.START;
     private String last = "";

@@ -1,7 +1,8 @@
 /**
  * {@code keelson secrets}: shows how Secrets are encrypted, and drives the rotation of their key.
  *
- * <p>Enter at {@link dev.keelson.setup.secrets.ClusterSecrets}. The servers own all state.
+ * <p>Start at {@link dev.keelson.setup.secrets.ClusterSecrets}. It runs on the command's thread, and the servers own
+ * all state.
  *
  * <p>Must not know: the keys, which never leave the servers.
  */

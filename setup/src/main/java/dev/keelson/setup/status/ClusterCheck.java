@@ -25,7 +25,7 @@ import java.util.concurrent.CompletionException;
 
 /** Queries a cluster as its administrator. */
 final class ClusterCheck {
-  /** From the server's cache, which also works without a quorum. */
+  /** Lists the nodes from the server's cache, which also works without a quorum. */
   private static final String NODES = "/api/v1/nodes?resourceVersion=0";
   private static final String NODE_WARNINGS =
       "/api/v1/namespaces/default/events?fieldSelector=involvedObject.kind%3DNode,type%3DWarning";
@@ -82,7 +82,7 @@ final class ClusterCheck {
             config.identity().certificate().getNotAfter().toInstant()));
   }
 
-  /** A user who may see the status need not be allowed to list them, so a refusal is no problem. */
+  /** A user who may see the status need not be allowed to list volumes, so a refusal is no problem. */
   private static void addVolumes(Report report, Servers servers, ServerView view) {
     var url = view.url();
     var client = servers.client(url);

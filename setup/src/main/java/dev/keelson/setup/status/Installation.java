@@ -20,9 +20,9 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /**
- * Where the server and the agent of this machine keep their files. Neither has to exist.
+ * The directories of this machine's server and agent. Neither has to exist.
  *
- * @param walDirectory of {@code --wal-dir}
+ * @param walDirectory the value of {@code --wal-dir}
  */
 public record Installation(
     Path serverData, Path certDir, Optional<Path> walDirectory, Path adminKubeconfig, Path agentData) {
@@ -31,13 +31,13 @@ public record Installation(
 
   private static final Pattern PATH_LINE = Pattern.compile("(\\s*)([a-z-]+): +[\"']?(/[^\"'#]*?)[\"']?\\s*(#.*)?");
 
-  /** As the configuration file has it; throws a UserError if that is invalid. */
+  /** Reads the paths from the configuration file. Throws a UserError if it is invalid. */
   public static Installation read(MachineLayout layout) {
     var config = MachineConfig.read(layout);
     return of(layout, config::server, config.agent("data-dir"));
   }
 
-  /** For an invalid configuration: the paths on those of its lines that are still plain, and else the defaults. */
+  /** Extracts the paths from the readable lines of an invalid configuration, and uses defaults for the rest. */
   public static Installation salvage(MachineLayout layout) throws IOException {
     var paths = new HashMap<String, String>();
     var files = new ArrayList<>(List.of(layout.config()));

@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 
-/** What a machine that is only a node can know: its agent, its certificate, its Node, and which servers respond. */
+/** Checks a machine that is only a node: its agent, its certificate, its Node, and which servers respond. */
 final class NodeCheck {
   static final String REMOVED = "This machine was removed from its cluster; run \"keelson reset\" on it.";
   private static final String USER_PREFIX = "system:node:";

@@ -85,7 +85,7 @@ final class ReportText {
     return bytes.isNumber() ? String.format(Locale.ROOT, "%.1f MiB", bytes.asLong() / (double) (1 << 20)) : UNKNOWN;
   }
 
-  /** Empty without items. */
+  /** Formats a table, or returns "" if there are no items. */
   private static String table(List<String> header, Stream<JsonNode> items, Function<JsonNode, List<String>> cells) {
     var rows = items.map(cells).toList();
     return rows.isEmpty() ? "" : "\n" + TextTable.of(header, rows.stream());

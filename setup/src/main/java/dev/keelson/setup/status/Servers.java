@@ -28,9 +28,12 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
-/** The servers of one cluster. They are queried at the same time, so one that hangs delays nothing. One thread. */
+/**
+ * Queries the servers of one cluster in parallel, so that one that hangs delays nothing. Only the command's thread
+ * calls it; each query runs on its own virtual thread.
+ */
 public final class Servers implements AutoCloseable {
-  /** For commands that change the cluster. A cold JVM on a busy machine needs seconds for its first connection. */
+  /** The timeout of commands that change the cluster. A cold JVM on a busy machine needs seconds to connect. */
   public static final Duration PATIENT = Duration.ofSeconds(30);
 
   private final Kubeconfig credentials;
@@ -41,7 +44,7 @@ public final class Servers implements AutoCloseable {
    * The result of a query.
    *
    * @param view empty if no server has responded
-   * @param failures of the servers that have not, each with its URL
+   * @param failures the error of each server that has not responded, with its URL
    */
   public record Answer(Optional<ServerView> view, List<String> failures) {}
 
@@ -50,7 +53,7 @@ public final class Servers implements AutoCloseable {
     this.credentials = credentials;
   }
 
-  /** The servers of these files, which are at least one, and those at further URLs with the first one's user. */
+  /** Uses the servers of these kubeconfigs, at least one, and further URLs with the credentials of the first. */
   public static Servers of(List<Path> kubeconfigs, Collection<String> urls, Duration timeout) throws IOException {
     var servers = new Servers(Kubeconfig.read(kubeconfigs.getFirst()), timeout);
     for (var file : kubeconfigs) {
@@ -79,7 +82,7 @@ public final class Servers implements AutoCloseable {
     view.members().forEach(member -> member.apiUrl().ifPresent(this::transport));
   }
 
-  /** The first view that is {@code wanted}, or else the best one: that with a quorum. */
+  /** Returns the first view that is {@code wanted}, or else one with a quorum, or else any. */
   public Answer ask(Predicate<ServerView> wanted) throws InterruptedException {
     var done = new LinkedBlockingQueue<CompletableFuture<ServerView>>();
     for (var url : urls()) {
@@ -115,7 +118,7 @@ public final class Servers implements AutoCloseable {
         refusal);
   }
 
-  /** Runs a request with a time limit. {@link #failure} words the reason if it fails. */
+  /** Runs a request with a time limit. {@link #failure} describes the reason if it fails. */
   <T> CompletableFuture<T> start(String url, Supplier<T> request) {
     return CompletableFuture.supplyAsync(request, work -> Threads.start("server-query", work))
         .orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS).exceptionally(failed -> {
@@ -129,7 +132,7 @@ public final class Servers implements AutoCloseable {
         });
   }
 
-  /** Whether a {@link #failure} leaves it open if the server runs. */
+  /** Whether a {@link #failure} is a timeout, so that the server may still be running. */
   static boolean isTimeout(String failure) {
     return failure.contains("no response within") || failure.contains("timed out");
   }

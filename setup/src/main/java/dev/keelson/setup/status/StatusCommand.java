@@ -23,7 +23,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** {@code keelson status}. The program adds the local cluster, which this module does not know. */
+/** {@code keelson status}: shows a cluster's health. A subclass in another module supplies the local cluster. */
 @Command(
     name = "status",
     mixinStandardHelpOptions = true,

@@ -17,7 +17,7 @@ public sealed interface Target {
   /**
    * A cluster that is reached with these files of an administrator.
    *
-   * @param problems that are known without asking it
+   * @param problems the problems that are known without querying the cluster
    */
   record Kubeconfigs(List<Path> files, List<String> problems) implements Target {
     public static Kubeconfigs of(Path file) {

@@ -1,7 +1,8 @@
 /**
- * {@code keelson status}, and how commands find the servers of a cluster and query them.
+ * {@code keelson status}, and the classes with which all commands find and query the servers of a cluster.
  *
- * <p>No shared state; each server is queried on a virtual thread. Must not know: the store, the local cluster.
+ * <p>Start at {@link dev.keelson.setup.status.StatusCommand}. The command's thread owns all state, and each query runs
+ * on a virtual thread. Must not know: the store, the local cluster.
  */
 @NullMarked
 package dev.keelson.setup.status;

@@ -24,7 +24,10 @@ import java.util.zip.GZIPOutputStream;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
 
-/** The archive. Everything that gets into it passes the redactor. It has its name only when it is complete. */
+/**
+ * Writes the archive, and redacts everything in it. The file gets its final name only when it is complete. The
+ * command's thread writes; each part is read on a virtual thread.
+ */
 final class Bundle implements AutoCloseable {
   private static final String DIRECTORY = "keelson-support/";
 

@@ -21,14 +21,14 @@ import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** What the servers report to an administrator. Of objects, only chosen fields: specs and annotations hold secrets. */
+/** Collects the parts that the servers report. Objects are cut to a few fields: specs and annotations hold secrets. */
 final class ClusterParts {
   private static final int OBJECTS_MAX = 2_000;
   private static final int AGENTS_MAX = 10;
 
-  /** By URL. */
+  /** The servers, by URL. */
   private final Map<String, Transport> servers;
-  /** One that responds. */
+  /** A server that responds. */
   private final Transport best;
 
   ClusterParts(Map<String, Transport> servers, Transport best) {

@@ -20,7 +20,7 @@ import java.util.function.Consumer;
  * Writes the bundle of a machine, with whatever can be collected there.
  *
  * @param reports the output of Keelson's other commands
- * @param timeout for each step
+ * @param timeout the time limit of each step
  */
 record Collector(
     MachineLayout layout, MachineParts.Commands commands, List<Part> reports, Duration timeout, Consumer<String> out) {

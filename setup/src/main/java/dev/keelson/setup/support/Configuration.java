@@ -24,8 +24,8 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * The settings of a machine, and the secrets that they contain or name. No file is copied: comments and mistyped keys
- * can hold secrets too, so the parts are written from parsed values.
+ * Collects the settings of a machine, and the secrets that they contain or name. No file is copied: comments and
+ * mistyped keys can hold secrets too, so the parts are written from parsed values.
  */
 final class Configuration {
   private static final Set<String> PUBLIC_IN_REGISTRIES =
@@ -33,7 +33,7 @@ final class Configuration {
   private static final Pattern VARIABLE = Pattern.compile("\\s*(?:export )?([A-Za-z_]+)=[\"']?(.*?)[\"']?\\s*");
   private static final Pattern PUBLIC_VARIABLE = Pattern.compile("(?i)KEELSON_JAVA_OPTS|JAVA_HOME|\\w+_PROXY");
   private static final Pattern SECRET_VARIABLE = Pattern.compile("(?i)JOIN|PASS|TOKEN|SECRET|ACCESS_KEY");
-  /** Up to the last @, since people do not escape their passwords. */
+  /** Matches the user info of a URL up to the last @, because people do not escape their passwords. */
   private static final Pattern USER_INFO = Pattern.compile("(?:[\\w+.-]+://)?+(.+)@");
 
   private final MachineLayout layout;
@@ -67,7 +67,7 @@ final class Configuration {
         .forEach(directory -> secrets.addAll(SecretFiles.below(directory)));
   }
 
-  /** Empty if the files are invalid. */
+  /** Returns the configuration, which has no settings if the files are invalid. */
   MachineConfig config() {
     return config;
   }
@@ -100,7 +100,7 @@ final class Configuration {
 
   private String shown(Value value) {
     var key = value.key();
-    // Whoever knows a discovery URL can add a member. The URL in "join" stays readable in logs.
+    // A discovery URL is secret, because it allows adding a member. The URL in "join" stays readable in logs.
     if (key.isSecret() || key.name().equals("discovery")) {
       secrets.add(key.name().equals("join") ? value.text().replaceFirst("@?https?://.*", "") : value.text());
       return Redactor.MARK;

@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The logs and the state of this machine. None of them needs a running server. */
+/** Collects the logs and the state of this machine. None of them needs a running server. */
 final class MachineParts {
   private static final int LOG_LINES = 20_000;
   private static final int KERNEL_LINES = 2_000;
@@ -23,9 +23,8 @@ final class MachineParts {
   private static final Pattern LOG_LINE = Pattern.compile("\\S+ \\S+ (?:systemd\\[1]: |\\S+: "
       + "(?:\\{\"level\":\"[a-z]+\",\"ts\":\"|[\\dT:.-]+Z\\s+(?:debug|info|warn|error)\\s))");
 
-  /** Runs a command line. */
   interface Commands {
-    /** What it prints, as {@link Part#head} cuts it, also if it fails. */
+    /** Returns the command's output, even if it fails, limited by {@link Part#head}. */
     String output(List<String> words) throws IOException, InterruptedException;
   }
 
@@ -69,7 +68,7 @@ final class MachineParts {
     return new Part("machine/" + name + ".txt", () -> commands.output(words));
   }
 
-  /** Read from the newest line, so that the size limit drops the oldest. */
+  /** Reads from the newest line, so that the size limit drops the oldest. */
   private static String journal(Commands commands, String match, int lines) throws IOException, InterruptedException {
     var newestFirst = commands.output(List.of("journalctl", "--no-pager", "--all", "--output=short-iso", "--utc",
         "--reverse", "--lines=" + lines, match));

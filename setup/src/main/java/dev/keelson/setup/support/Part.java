@@ -8,10 +8,10 @@ import java.util.concurrent.Callable;
 /**
  * One file of a bundle.
  *
- * @param content not yet redacted; the message of its exception says why the file is missing
+ * @param content produces the text, not yet redacted; the message of its exception says why the file is missing
  */
 record Part(String name, Callable<String> content) {
-  /** For each file, before compression. */
+  /** The size limit of each file, before compression. */
   static final int SIZE_MAX = 8 << 20;
   static final String CUT = "[cut at " + (SIZE_MAX >> 20) + " MiB]\n";
 

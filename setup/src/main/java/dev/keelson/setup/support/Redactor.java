@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 
-/** Replaces the secrets that are known by value, and then whatever has the form of a secret. */
+/** Replaces the secrets that are known by value, and then any text that looks like a secret. Immutable. */
 final class Redactor {
   static final String MARK = "[redacted]";
 
@@ -21,7 +21,7 @@ final class Redactor {
   private static final String NAME = "(?i:password|passwd|passphrase|secret|token|signature|credential|key-data"
       + "|(?:secret|access|api|private)[-_]?key(?:[-_]?id)?)";
 
-  /** Group 1 of each stays. */
+  /** The patterns of secrets. Group 1 of each is kept. */
   private static final List<Pattern> FORMS = List.of(
       Pattern.compile("(-----BEGIN [A-Z ]{0,20}PRIVATE KEY-----)[A-Za-z0-9+/=\\s\\\\]*+"),
       // A password with a slash, unlike a port and a path with an @.
@@ -37,7 +37,7 @@ final class Redactor {
       Pattern.compile("()(?<![A-Za-z0-9+/])(?=[a-z0-9+/]*+[A-Z])(?=[A-Za-z+/]*+\\d)[A-Za-z0-9+/]{64,}+"));
 
   private final Set<String> secrets = new HashSet<>();
-  /** By the first characters, longest first: a token file can have 100,000 entries, too many to search one by one. */
+  /** The lengths of the secrets by prefix, longest first. A token file can have 100,000 entries, too many to scan. */
   private final Map<String, Set<Integer>> lengths = new HashMap<>();
 
   Redactor(Collection<String> known) {

@@ -11,13 +11,13 @@ import java.util.regex.Pattern;
 
 /** Reads the secrets in the files of a machine, so that they can be recognized in logs. The files are not collected. */
 final class SecretFiles {
-  /** In YAML, JSON and INI: kubeconfig files, the encryption configuration, S3 credentials. */
+  /** A secret field in YAML, JSON or INI: kubeconfig files, the encryption configuration, S3 credentials. */
   private static final Pattern FIELD = Pattern.compile(
       "(?i)(?:secret|password|token|access_key|key_id|key-data)[\"']?[ \\t]*[:=][ \\t]*[\"']?([^\\s\"',}]+)");
 
   private SecretFiles() {}
 
-  /** Of the files in a directory and in its subdirectories. */
+  /** Returns the secrets in the files of a directory and its subdirectories. */
   static List<String> below(Path directory) {
     var secrets = new ArrayList<String>();
     try {
@@ -25,7 +25,7 @@ final class SecretFiles {
         secrets.addAll(Files.isDirectory(entry) && !Files.isSymbolicLink(entry) ? below(entry) : in(entry, ""));
       }
     } catch (IOException _) {
-      // As for a file that cannot be read.
+      // The server cannot read it either, so it has logged none of it.
     }
     return secrets;
   }

@@ -33,7 +33,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code keelson support-bundle}. */
+/** {@code keelson support-bundle}: writes logs, status, configuration and metrics to one archive, without secrets. */
 @Command(
     name = "support-bundle",
     mixinStandardHelpOptions = true,
@@ -47,7 +47,7 @@ import picocli.CommandLine.Spec;
 public final class SupportBundleCommand implements Callable<Integer> {
   private static final DateTimeFormatter STAMP =
       DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss'Z'").withZone(ZoneOffset.UTC);
-  /** Commands that change nothing. */
+  /** The read-only commands whose output goes into the bundle. */
   private static final List<String> REPORTS = List.of("status", "check", "certs", "backup list", "secrets status");
 
   @Spec

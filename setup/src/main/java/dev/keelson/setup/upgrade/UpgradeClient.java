@@ -37,7 +37,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
-/** Sends the command's requests to whichever server responds, because each of them restarts in turn. One thread. */
+/** Sends requests to whichever server responds, because they restart in turn. Only the command's thread uses it. */
 final class UpgradeClient {
   private static final Duration PAUSE = Duration.ofSeconds(1);
   private static final Duration REQUEST_MAX = Duration.ofMinutes(1);
@@ -45,7 +45,7 @@ final class UpgradeClient {
   private static final Duration SILENCE_MAX = Duration.ofMinutes(30);
 
   private final Servers servers;
-  /** The first has responded last. */
+  /** The servers' URLs, starting with the one that responded last. */
   private final List<String> urls;
   private final Consumer<String> out;
 
@@ -62,7 +62,7 @@ final class UpgradeClient {
       throw new UserError(answer.view().map(ServerView::quorumProblem).orElseGet(
           () -> "no server responds (" + String.join("; ", answer.failures()) + ")") + ": see \"keelson status\"");
     }
-    // As when this command runs from an unpacked archive. No server could make a plan.
+    // This happens when the command runs from an unpacked archive. None of these servers can plan an upgrade.
     var members = answer.view().map(view -> MemberHealth.of(view, SystemTime.CLOCK.instant())).orElse(List.of());
     if (!members.isEmpty() && members.stream().allMatch(each -> each.version().equals(EarlierServers.LAST_RELEASE))) {
       throw EarlierServers.refusal(members.stream().map(each -> each.member().name()).toList(), packages);

@@ -32,7 +32,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code keelson upgrade}. */
+/** {@code keelson upgrade}: starts, follows, cancels or rolls back an upgrade of the whole cluster. */
 @Command(
     name = "upgrade",
     mixinStandardHelpOptions = true,

@@ -64,7 +64,7 @@ final class UpgradeText {
     return lines;
   }
 
-  /** Of a plan that no longer runs. Throws a UserError if it has stopped or was cancelled. */
+  /** Returns the result of a finished plan. Throws a UserError if it has failed or was cancelled. */
   static List<String> result(Upgrade plan) {
     if (plan.cancelled() || plan.failure().isPresent()) {
       int done = plan.in(State.DONE).size();

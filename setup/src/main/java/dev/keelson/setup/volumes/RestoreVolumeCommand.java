@@ -29,7 +29,7 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
 import picocli.CommandLine.Spec;
 
-/** {@code keelson volumes restore}. */
+/** {@code keelson volumes restore}: restores the data of claims from backups, or from a copy on a node. */
 @Command(
     name = "restore",
     mixinStandardHelpOptions = true,

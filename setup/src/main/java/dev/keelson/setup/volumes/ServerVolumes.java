@@ -30,7 +30,7 @@ public final class ServerVolumes {
 
   private ServerVolumes() {}
 
-  /** Tells later restores of volumes which backup the store comes from. */
+  /** Records in the cluster which backup its store comes from, for later restores of volumes. */
   public static void note(Manifest restored, Consumer<String> out) throws IOException {
     var kubeconfig = Installation.read(MachineLayout.SYSTEM).adminKubeconfig();
     try (var server = ServerRing.read(List.of(kubeconfig), "keelson")) {
@@ -48,7 +48,7 @@ public final class ServerVolumes {
     }
   }
 
-  /** The last step of a cluster's restore. {@code s3} overrides the settings, and {@code base} recorded locations. */
+  /** Restores missing volumes after a cluster's restore. {@code s3} and {@code base} override the stored locations. */
   public static void restoreMissing(Manifest restored, S3Flags s3, Optional<String> base, boolean allowsOlder,
       Consumer<String> out) throws IOException, InterruptedException {
     var layout = MachineLayout.SYSTEM;

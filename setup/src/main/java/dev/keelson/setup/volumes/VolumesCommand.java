@@ -32,7 +32,7 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ScopeType;
 import picocli.CommandLine.Spec;
 
-/** {@code keelson volumes}. The program adds the local cluster, which this module does not know. */
+/** {@code keelson volumes}: manages local volumes. A subclass in another module supplies the local cluster. */
 @Command(
     name = "volumes",
     mixinStandardHelpOptions = true,
@@ -148,7 +148,6 @@ public abstract class VolumesCommand implements Callable<Integer> {
     return kubeconfig != null;
   }
 
-  /** Runs a subcommand. */
   void run(Work work) throws IOException, InterruptedException {
     if (!format.equals("text")) {
       throw new ParameterException(command(), "--output is only for the list of volumes");

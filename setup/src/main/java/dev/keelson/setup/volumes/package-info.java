@@ -1,7 +1,8 @@
 /**
  * {@code keelson volumes}: lists local volumes, and requests and follows their moves and restores, through the API.
  *
- * <p>Enter at {@link dev.keelson.setup.volumes.VolumesCommand}. No state: the servers finish what a command has begun.
+ * <p>Start at {@link dev.keelson.setup.volumes.VolumesCommand}. Everything runs on the command's thread, and the
+ * servers finish what a command has begun.
  *
  * <p>Must not know: the steps of a transfer, the files of a volume.
  */
