@@ -17,7 +17,7 @@ final class CallTasks {
   }
 
   /** Posts a task to the loop, unordered with respect to {@link #run}. Thread-safe. */
-  void runApart(Runnable step) {
+  void runUnordered(Runnable step) {
     try {
       loop.execute(step);
     } catch (RejectedExecutionException _) {

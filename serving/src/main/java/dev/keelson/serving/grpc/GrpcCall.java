@@ -92,8 +92,8 @@ final class GrpcCall<Q, R> extends ServerCall<Q, R> implements StreamReader {
   }
 
   @Override
-  public void hurry(long beforeNanos, boolean scarce) {
-    guarded(() -> requests.hurry(beforeNanos, scarce));
+  public void failIfStalled(long beforeNanos, boolean scarce) {
+    guarded(() -> requests.failIfStalled(beforeNanos, scarce));
   }
 
   @Override
@@ -269,13 +269,13 @@ final class GrpcCall<Q, R> extends ServerCall<Q, R> implements StreamReader {
     }
 
     @Override
-    public void noMore() {
+    public void halfClosed() {
       application.notifyListener(Listener::onHalfClose);
     }
 
     @Override
     public void admitted() {
-      callTasks.runApart(() -> guarded(requests::resume));
+      callTasks.runUnordered(() -> guarded(requests::resume));
     }
   }
 

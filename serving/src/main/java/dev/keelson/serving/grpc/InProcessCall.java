@@ -32,7 +32,7 @@ public final class InProcessCall<Q, R> extends ServerCall<Q, R> {
   private static final Logger LOG = LoggerFactory.getLogger(InProcessCall.class);
 
   /** Unread response bytes above which the service must wait; the same as on a network stream. */
-  private static final int UNTAKEN_BYTES_MAX = 1 << 20;
+  private static final int UNREAD_BYTES_MAX = 1 << 20;
 
   /** Receives the responses and the status, one at a time, on the service's threads. Must not block. */
   public interface Caller {
@@ -49,9 +49,9 @@ public final class InProcessCall<Q, R> extends ServerCall<Q, R> {
   private final LongSupplier nanos;
   private final Caller caller;
   private final long startedNanos;
-  private final SynchronizationContext events = new SynchronizationContext((_, broken) -> broke(broken));
+  private final SynchronizationContext events = new SynchronizationContext((_, broken) -> fail(broken));
   private final Queue<Q> requests = new ArrayDeque<>();
-  private final AtomicLong untaken = new AtomicLong();
+  private final AtomicLong unreadBytes = new AtomicLong();
   private final AtomicBoolean over = new AtomicBoolean();
 
   /** Completes with true when the call ends, or with false at its deadline. */
@@ -144,8 +144,8 @@ public final class InProcessCall<Q, R> extends ServerCall<Q, R> {
 
   /** Reports that the client has read this many response bytes, which may make the call ready again. */
   public void taken(long bytes) {
-    long before = untaken.getAndAdd(-bytes);
-    if (before >= UNTAKEN_BYTES_MAX && before - bytes < UNTAKEN_BYTES_MAX) {
+    long before = unreadBytes.getAndAdd(-bytes);
+    if (before >= UNREAD_BYTES_MAX && before - bytes < UNREAD_BYTES_MAX) {
       notifyListener(Listener::onReady);
     }
   }
@@ -176,7 +176,7 @@ public final class InProcessCall<Q, R> extends ServerCall<Q, R> {
     });
   }
 
-  private void broke(Throwable broken) {
+  private void fail(Throwable broken) {
     if (broken instanceof StatusRuntimeException refusal) {
       close(refusal.getStatus(), new Metadata());
       return;
@@ -209,7 +209,7 @@ public final class InProcessCall<Q, R> extends ServerCall<Q, R> {
       return;
     }
     metrics.messageSent(method, answer.wireSize());
-    untaken.addAndGet(answer.wireSize());
+    unreadBytes.addAndGet(answer.wireSize());
     caller.answer(this, answer);
   }
 
@@ -223,7 +223,7 @@ public final class InProcessCall<Q, R> extends ServerCall<Q, R> {
 
   @Override
   public boolean isReady() {
-    return !over.get() && untaken.get() < UNTAKEN_BYTES_MAX;
+    return !over.get() && unreadBytes.get() < UNREAD_BYTES_MAX;
   }
 
   @Override

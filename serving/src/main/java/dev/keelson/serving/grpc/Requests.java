@@ -19,7 +19,7 @@ final class Requests<Q> {
     void request(Q request);
 
     /** Reports that the client has half-closed the stream and all requests have been delivered. */
-    void noMore();
+    void halfClosed();
 
     /** Reports, on any thread, that a waiting request has its memory. Call {@link Requests#resume} then. */
     void admitted();
@@ -51,8 +51,8 @@ final class Requests<Q> {
   }
 
   /** Fails the call if it has waited too long for the rest of a message, or for a required first message. */
-  void hurry(long beforeNanos, boolean scarce) {
-    reader.hurry(beforeNanos, scarce || method.getType().clientSendsOneMessage(), scarce);
+  void failIfStalled(long beforeNanos, boolean scarce) {
+    reader.failIfStalled(beforeNanos, scarce || method.getType().clientSendsOneMessage(), scarce);
   }
 
   void received(ByteBuf piece, boolean last) {
@@ -99,8 +99,8 @@ final class Requests<Q> {
     }
     if (!reader.holds()) {
       endDelivered = true;
-      listener.noMore();
-    } else if (reader.hungry()) {
+      listener.halfClosed();
+    } else if (reader.awaitsData()) {
       throw Status.INTERNAL.withDescription("unexpected EOF").asRuntimeException();
     }
   }

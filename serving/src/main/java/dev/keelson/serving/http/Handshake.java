@@ -15,7 +15,7 @@ public final class Handshake {
 
   private Handshake() {}
 
-  static boolean isAsked(RequestHeaders headers) {
+  static boolean isRequested(RequestHeaders headers) {
     return "websocket".equalsIgnoreCase(headers.first("upgrade")) && headers.first(KEY) != null
         && VERSION.equals(headers.first("sec-websocket-version"));
   }

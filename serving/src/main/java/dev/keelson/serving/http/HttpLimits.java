@@ -18,7 +18,7 @@ public final class HttpLimits {
   /** A large response is written in pieces of this size, so that the progress of a slow client is visible. */
   public static final int PIECE_BYTES = 64 << 10;
   /** Bodies up to this size are always read; for larger ones, access is checked first. */
-  public static final int UNJUDGED_BODY_BYTES_MAX = 64 << 10;
+  public static final int UNCHECKED_BODY_BYTES_MAX = 64 << 10;
 
   /** How long a connection stays open after a rejection, so that a client on a slow link can read the response. */
   public static final Duration LINGERING_MAX = Duration.ofSeconds(5);

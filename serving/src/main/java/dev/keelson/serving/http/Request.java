@@ -156,7 +156,7 @@ public final class Request implements HttpCall {
 
   @Override
   public boolean wantsWebSocket() {
-    return reply.canUpgrade() && Handshake.isAsked(headers);
+    return reply.canUpgrade() && Handshake.isRequested(headers);
   }
 
   @Override

@@ -80,7 +80,7 @@ class DrainTest {
   }
 
   @ParameterizedTest
-  @ValueSource(ints = {3, HttpLimits.UNJUDGED_BODY_BYTES_MAX + 1})
+  @ValueSource(ints = {3, HttpLimits.UNCHECKED_BODY_BYTES_MAX + 1})
   void a_request_whose_body_is_on_its_way_is_answered(int bytes) throws Exception {
     client.send("POST / HTTP/1.1\r\nHost: h\r\nExpect: 100-continue\r\nContent-Length: " + bytes + "\r\n\r\n")
         .readUntil("\r\n\r\n");

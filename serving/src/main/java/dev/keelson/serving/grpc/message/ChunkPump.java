@@ -31,7 +31,7 @@ final class ChunkPump {
   private long missing;
   private long inFlight;
   private boolean prefixed;
-  private boolean making;
+  private boolean producing;
   private boolean over;
 
   ChunkPump(Stream stream, Executor readers, WireMessage.Chunked message, Listener listener) {
@@ -44,7 +44,8 @@ final class ChunkPump {
 
   /** Creates the next piece if the client can receive more. */
   void fill() {
-    if (making || over || inFlight >= GrpcLimits.CHUNKS_IN_FLIGHT_BYTES_MAX || (inFlight > 0 && stream.isCrowded())) {
+    if (producing || over || inFlight >= GrpcLimits.CHUNKS_IN_FLIGHT_BYTES_MAX
+        || (inFlight > 0 && stream.isCrowded())) {
       return;
     }
     ByteBuf piece;
@@ -54,7 +55,7 @@ final class ChunkPump {
       fail(ofDirectMemory);
       return;
     }
-    making = true;
+    producing = true;
     if (!prefixed) {
       prefixed = true;
       piece.writeByte(0).writeInt((int) missing);
@@ -67,22 +68,22 @@ final class ChunkPump {
   void abandon() {
     if (!over) {
       over = true;
-      closeWhenMade();
+      closeUnlessProducing();
     }
   }
 
   private void execute(ByteBuf piece) {
     try {
-      readers.execute(() -> make(piece));
+      readers.execute(() -> produce(piece));
     } catch (RejectedExecutionException closing) {
-      making = false;
+      producing = false;
       piece.release();
       fail(closing);
     }
   }
 
   /** Fills a chunk. Runs on a reader thread. */
-  private void make(ByteBuf piece) {
+  private void produce(ByteBuf piece) {
     Throwable broken = null;
     try {
       message.writeNext(piece);
@@ -91,19 +92,19 @@ final class ChunkPump {
     }
     @Nullable Throwable why = broken;
     try {
-      stream.loop().execute(() -> made(piece, why));
+      stream.loop().execute(() -> produced(piece, why));
     } catch (RejectedExecutionException _) { // the loop has stopped, and will not touch the message again
       piece.release();
       closeNow(message);
     }
   }
 
-  private void made(ByteBuf piece, @Nullable Throwable why) {
-    making = false;
+  private void produced(ByteBuf piece, @Nullable Throwable why) {
+    producing = false;
     int bytes = piece.readableBytes();
     if (over) {
       piece.release();
-      closeWhenMade();
+      closeUnlessProducing();
     } else if (why != null) {
       piece.release();
       fail(why);
@@ -129,19 +130,19 @@ final class ChunkPump {
       fill();
     } else if (!over) {
       over = true;
-      closeWhenMade();
+      closeUnlessProducing();
       listener.done();
     }
   }
 
   private void fail(Throwable why) {
     over = true;
-    closeWhenMade();
+    closeUnlessProducing();
     listener.failed(why);
   }
 
-  private void closeWhenMade() {
-    if (!making) {
+  private void closeUnlessProducing() {
+    if (!producing) {
       close(message, readers);
     }
   }

@@ -30,7 +30,7 @@ public final class MessageReader {
   private final Pace pace = new Pace();
   private int wanted;
   private boolean opened;
-  private boolean cutting;
+  private boolean parsing;
   private boolean stopped;
 
   public MessageReader(Stream stream, MessageReservation reservation, int messageBytesMax, Sink sink) {
@@ -58,9 +58,10 @@ public final class MessageReader {
    * @param silent whether a call that has not begun its first message fails too
    * @param scarce whether the server is short of memory
    */
-  public void hurry(long beforeNanos, boolean silent, boolean scarce) {
+  public void failIfStalled(long beforeNanos, boolean silent, boolean scarce) {
     boolean begun = held != null || (silent && !opened);
-    if (begun && hungry() && !stopped && pace.isLate(stream.nanos(), beforeNanos, scarce || reservation.isWanted())) {
+    if (begun && awaitsData() && !stopped
+        && pace.isLate(stream.nanos(), beforeNanos, scarce || reservation.isWanted())) {
       throw Status.CANCELLED.withDescription("grpc: the request did not arrive in time").asRuntimeException();
     }
   }
@@ -71,47 +72,47 @@ public final class MessageReader {
       pace.begin(stream.nanos());
     }
     wanted = (int) Math.min(Integer.MAX_VALUE, (long) wanted + more);
-    cutHeld();
+    parseHeld();
   }
 
   /** Continues with the message that has waited for memory. */
   public void resume() {
     pace.begin(stream.nanos());
-    cutHeld();
+    parseHeld();
   }
 
-  private void cutHeld() {
-    if (!cutting && held != null) {
-      cutHeld(held);
-      settle();
+  private void parseHeld() {
+    if (!parsing && held != null) {
+      parseHeld(held);
+      renewWindow();
     }
   }
 
   /** Throws a status when a message is not acceptable. */
   public void received(ByteBuf piece) {
     heldBack += piece.readableBytes();
-    pace.came(piece.readableBytes());
+    pace.received(piece.readableBytes());
     if (stopped) {
-      settle();
+      renewWindow();
       return;
     }
     if (held == null) {
-      cut(piece);
+      parse(piece);
     }
     if (piece.isReadable() && !stopped) {
       hold(piece);
     }
-    settle();
+    renewWindow();
   }
 
   /** Whether there are messages, or parts of one, that have not been delivered. */
   public boolean holds() {
-    return held != null || cutting;
+    return held != null || parsing;
   }
 
   /** Whether the application waits for the client to send the rest of a message. */
-  public boolean hungry() {
-    return wanted > 0 && !cutting && !reservation.isWaiting();
+  public boolean awaitsData() {
+    return wanted > 0 && !parsing && !reservation.isWaiting();
   }
 
   /** Discards all further messages, and releases the memory. */
@@ -119,7 +120,7 @@ public final class MessageReader {
     stopped = true;
     opened = true;
     reservation.release();
-    if (!cutting) {
+    if (!parsing) {
       release();
       var _ = count();
     }
@@ -131,7 +132,7 @@ public final class MessageReader {
       held.writeBytes(piece);
     } else {
       held.writeBytes(piece);
-      cutHeld(held);
+      parseHeld(held);
     }
     if (!count()) {
       throw Status.RESOURCE_EXHAUSTED
@@ -140,8 +141,8 @@ public final class MessageReader {
     }
   }
 
-  private void cutHeld(ByteBuf bytes) {
-    cut(bytes);
+  private void parseHeld(ByteBuf bytes) {
+    parse(bytes);
     if (!bytes.isReadable() || stopped) {
       release();
     } else {
@@ -149,8 +150,8 @@ public final class MessageReader {
     }
   }
 
-  private void cut(ByteBuf bytes) {
-    cutting = true;
+  private void parse(ByteBuf bytes) {
+    parsing = true;
     try {
       while (wanted > 0 && !stopped && bytes.readableBytes() >= GrpcLimits.PREFIX_BYTES) {
         long size = bytes.getUnsignedInt(bytes.readerIndex() + 1);
@@ -167,7 +168,7 @@ public final class MessageReader {
         reservation.delivered();
       }
     } finally {
-      cutting = false;
+      parsing = false;
     }
   }
 
@@ -191,7 +192,7 @@ public final class MessageReader {
    * Renews the flow control window: for all received bytes while a message is incomplete and requested, otherwise for
    * delivered ones.
    */
-  private void settle() {
+  private void renewWindow() {
     int keep = wanted > 0 || held == null ? 0 : held.readableBytes();
     int back = heldBack - keep;
     if (back > 0) {

@@ -21,7 +21,7 @@ public final class ArrivalTimer extends ChannelInboundHandlerAdapter {
   private final RequestBudget budget;
   private final Pace pace = new Pace();
   private boolean begun;
-  private @Nullable Future<?> alarm;
+  private @Nullable Future<?> timer;
 
   public ArrivalTimer(Duration arrivalMax, RequestBudget budget) {
     this.nanosMax = arrivalMax.toNanos();
@@ -31,7 +31,7 @@ public final class ArrivalTimer extends ChannelInboundHandlerAdapter {
   @Override
   public void channelRead(ChannelHandlerContext context, Object message) {
     begun = true;
-    pace.came(((ByteBuf) message).readableBytes());
+    pace.received(((ByteBuf) message).readableBytes());
     context.fireChannelRead(message);
   }
 
@@ -56,22 +56,22 @@ public final class ArrivalTimer extends ChannelInboundHandlerAdapter {
 
   /** Starts the timer unless it is running. Callers use it for bytes that were read earlier and are parsed only now. */
   public void start(ChannelHandlerContext context) {
-    if (alarm == null) {
+    if (timer == null) {
       pace.begin(now(context));
-      wait(context);
+      schedule(context);
     }
   }
 
-  private void wait(ChannelHandlerContext context) {
-    alarm = context.executor().schedule(() -> ring(context), nanosMax, TimeUnit.NANOSECONDS);
+  private void schedule(ChannelHandlerContext context) {
+    timer = context.executor().schedule(() -> check(context), nanosMax, TimeUnit.NANOSECONDS);
   }
 
-  private void ring(ChannelHandlerContext context) {
+  private void check(ChannelHandlerContext context) {
     long now = now(context);
     if (pace.isLate(now, now, budget.isScarce())) {
       var _ = context.close();
     } else {
-      wait(context);
+      schedule(context);
     }
   }
 
@@ -82,9 +82,9 @@ public final class ArrivalTimer extends ChannelInboundHandlerAdapter {
   /** Stops the timer, because no request is incomplete. */
   public void arrived() {
     begun = false;
-    if (alarm != null) {
-      alarm.cancel(false);
-      alarm = null;
+    if (timer != null) {
+      timer.cancel(false);
+      timer = null;
     }
   }
 }

@@ -18,7 +18,7 @@ import java.util.concurrent.TimeUnit;
  */
 public final class ConnectionTracker {
   /** Scanning all connections is slow, so one scan closes 1/64 of them. */
-  private static final int LEAVING_SHARE = 64;
+  private static final int CLOSED_SHARE = 64;
   /** The time for a response that is being written to reach the client. */
   private static final Duration GRACE = Duration.ofSeconds(1);
 
@@ -72,7 +72,7 @@ public final class ConnectionTracker {
       }
     }
     idle.sort((one, other) -> Long.signum(one.sinceNanos() - other.sinceNanos()));
-    var toClose = idle.stream().limit(1 + open / LEAVING_SHARE).map(Idle::connection).toList();
+    var toClose = idle.stream().limit(1 + open / CLOSED_SHARE).map(Idle::connection).toList();
     toClose.forEach(connection -> withRequests.remove(connection.channel()));
     return toClose;
   }

@@ -17,16 +17,16 @@ public final class SlowReaders {
   }
 
   /** Updates a connection's count after a flush has left unsent bytes, and closes connections if necessary. */
-  void look(UnsentData connection) {
+  void update(UnsentData connection) {
     List<UnsentData> leaving;
     synchronized (this) {
-      see(connection);
+      refresh(connection);
       leaving = bytes <= bytesMax ? List.of() : freeMemory();
     }
     leaving.forEach(UnsentData::hangUp);
   }
 
-  private void see(UnsentData connection) {
+  private void refresh(UnsentData connection) {
     forget(connection);
     long now = connection.waitingBytes();
     if (now > 0) {
@@ -36,7 +36,7 @@ public final class SlowReaders {
   }
 
   private List<UnsentData> freeMemory() {
-    List.copyOf(waiting.keySet()).forEach(this::see);
+    List.copyOf(waiting.keySet()).forEach(this::refresh);
     if (bytes <= bytesMax) {
       return List.of();
     }

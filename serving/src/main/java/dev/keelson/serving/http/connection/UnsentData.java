@@ -50,7 +50,7 @@ public final class UnsentData extends ChannelOutboundHandlerAdapter {
       readNanos = now(); // a client that had nothing to read is not slow, however long ago it last read
     }
     if (behind) {
-      readers.look(this);
+      readers.update(this);
     }
   }
 

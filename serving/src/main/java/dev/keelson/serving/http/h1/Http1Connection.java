@@ -138,7 +138,7 @@ public final class Http1Connection extends ChannelInboundHandlerAdapter {
     }
     advancing = true;
     try {
-      while (!answering && !closing && context.channel().isWritable() && arrive(context)) {
+      while (!answering && !closing && context.channel().isWritable() && parseRequest(context)) {
         // one more request
       }
     } catch (BadRequest bad) {
@@ -163,7 +163,7 @@ public final class Http1Connection extends ChannelInboundHandlerAdapter {
   }
 
   /** Parses the next request, and returns whether it was complete and has been dispatched. */
-  private boolean arrive(ChannelHandlerContext context) throws BadRequest {
+  private boolean parseRequest(ChannelHandlerContext context) throws BadRequest {
     boolean begins = head == null;
     if (begins) {
       head = inbox.head();
@@ -177,7 +177,7 @@ public final class Http1Connection extends ChannelInboundHandlerAdapter {
     }
     body.take(inbox);
     if (!body.isTooLong() && !body.isComplete()) {
-      if (!accessChecked && body.expectedBytes() > HttpLimits.UNJUDGED_BODY_BYTES_MAX) {
+      if (!accessChecked && body.expectedBytes() > HttpLimits.UNCHECKED_BODY_BYTES_MAX) {
         checkAccess(context, head);
       } else if (begins && head.expectsContinue()) {
         var _ = context.writeAndFlush(writer.continueResponse());
@@ -234,7 +234,7 @@ public final class Http1Connection extends ChannelInboundHandlerAdapter {
       bodyArriving = true;
       request.refuseBodyBy(handler);
     } else {
-      requestMemory.asked(whole, content.heldBytes());
+      requestMemory.dispatched(whole, content.heldBytes());
       request.handleBy(handler);
     }
   }
@@ -270,9 +270,9 @@ public final class Http1Connection extends ChannelInboundHandlerAdapter {
       return;
     }
     openAnswer.streamed(pieces, finite);
-    requestMemory.asked(request, 0);
+    requestMemory.dispatched(request, 0);
     var _ = requestMemory.count(null, inbox.size());
-    closing |= checkingAccess || !request.keepsAlive() || request.old();
+    closing |= checkingAccess || !request.keepsAlive() || request.isHttp10();
     writer.begin(context, answer, request, closing);
   }
 

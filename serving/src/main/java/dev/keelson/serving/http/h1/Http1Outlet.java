@@ -17,14 +17,14 @@ record Http1Outlet(ChannelHandlerContext context, RequestHead request, Runnable 
   private static final byte[] LAST_CHUNK = "0\r\n\r\n".getBytes(StandardCharsets.US_ASCII);
 
   static boolean isChunked(RequestHead request) {
-    return !request.old() && !request.isHead();
+    return !request.isHttp10() && !request.isHead();
   }
 
   @Override
   public ChannelFuture write(byte[] piece) {
     // An empty chunk would be the last one.
     return context.writeAndFlush(
-        request.isHead() || piece.length == 0 ? Unpooled.EMPTY_BUFFER : request.old()
+        request.isHead() || piece.length == 0 ? Unpooled.EMPTY_BUFFER : request.isHttp10()
             ? Unpooled.wrappedBuffer(piece) : chunk(piece));
   }
 

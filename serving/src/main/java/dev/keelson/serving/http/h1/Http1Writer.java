@@ -77,13 +77,13 @@ public final class Http1Writer {
       head.line(date.now().line());
     }
     boolean chunked = !answer.isCounted() && request != null && Http1Outlet.isChunked(request);
-    boolean counted = answer.isCounted() || request == null || request.old();
+    boolean counted = answer.isCounted() || request == null || request.isHttp10();
     if (counted && !hasNoBody(answer.status())) {
       head.length(body.length);
     }
     if (closing) {
       head.closing();
-    } else if (request != null && request.old()) {
+    } else if (request != null && request.isHttp10()) {
       head.keepingAlive();
     }
     if (chunked) {

@@ -16,7 +16,7 @@ final class RequestMemory {
   }
 
   /** Records the size of a request whose response is pending or being streamed. */
-  void asked(RequestHead head, int bodyBytes) {
+  void dispatched(RequestHead head, int bodyBytes) {
     underWay = headBytes(head) + bodyBytes;
   }
 

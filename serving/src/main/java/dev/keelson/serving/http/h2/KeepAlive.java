@@ -27,7 +27,7 @@ final class KeepAlive {
   void start() {
     received();
     if (intervalNanos > 0 && timeoutNanos > 0) {
-      look(intervalNanos);
+      checkAfter(intervalNanos);
     }
   }
 
@@ -42,7 +42,7 @@ final class KeepAlive {
     waiting = false;
   }
 
-  private void look(long inNanos) {
+  private void checkAfter(long inNanos) {
     next = context.executor().schedule(this::check, inNanos, TimeUnit.NANOSECONDS);
   }
 
@@ -53,12 +53,12 @@ final class KeepAlive {
     }
     long silentNanos = now() - receivedNanos;
     if (silentNanos < intervalNanos) {
-      look(intervalNanos - silentNanos);
+      checkAfter(intervalNanos - silentNanos);
       return;
     }
     waiting = true;
     ping.run();
-    look(timeoutNanos);
+    checkAfter(timeoutNanos);
   }
 
   private long now() {

@@ -14,7 +14,7 @@ public final class Pace {
     bytes = 0;
   }
 
-  public void came(int more) {
+  public void received(int more) {
     bytes += more;
   }
 

@@ -120,7 +120,7 @@ public final class Session extends Http2ConnectionHandler {
       connection().forEachActiveStream(stream -> {
         var reader = frames.reader(stream);
         if (reader != null) {
-          reader.hurry(before, scarce);
+          reader.failIfStalled(before, scarce);
         }
         return true;
       });

@@ -21,7 +21,7 @@ public interface StreamReader {
    * @param beforeNanos a time of {@link Stream#nanos}; requests that began later are not checked
    * @param scarce whether the server is short of memory, so that streams without a first message fail too
    */
-  default void hurry(long beforeNanos, boolean scarce) {}
+  default void failIfStalled(long beforeNanos, boolean scarce) {}
 
   /** Ends the stream if it is endless, because the server is shutting down. */
   void drain();

@@ -84,7 +84,7 @@ final class Http2Exchange implements StreamReader, Replier {
   @Override
   public void received(ByteBuf piece, boolean last) {
     int bytes = piece.readableBytes();
-    pace.came(bytes);
+    pace.received(bytes);
     if (checkingAccess) {
       withheldBytes += bytes;
     } else {
@@ -109,7 +109,7 @@ final class Http2Exchange implements StreamReader, Replier {
     }
     if (last) {
       handle();
-    } else if (!accessChecked && body.size() > HttpLimits.UNJUDGED_BODY_BYTES_MAX) {
+    } else if (!accessChecked && body.size() > HttpLimits.UNCHECKED_BODY_BYTES_MAX) {
       checkAccess();
     }
   }
@@ -135,7 +135,7 @@ final class Http2Exchange implements StreamReader, Replier {
   }
 
   @Override
-  public void hurry(long beforeNanos, boolean scarce) {
+  public void failIfStalled(long beforeNanos, boolean scarce) {
     if (!arrived && !checkingAccess && pace.isLate(stream.nanos(), beforeNanos, scarce)) {
       write(Answer.refusal(408, "Request Timeout"));
     }

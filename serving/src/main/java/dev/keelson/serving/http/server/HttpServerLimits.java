@@ -44,16 +44,16 @@ public record HttpServerLimits(
    * Limits for all clients together, which apply before a client can be authenticated.
    *
    * @param connectionsMax above it, connections without a request are closed
-   * @param greetingMax the number of TLS connections that have not sent a request
+   * @param handshakesMax the number of TLS connections that have not sent a request
    * @param unansweredBytesMax heads, bodies and messages of requests, complete or not
    * @param unreadBytesMax responses that their clients have not read; above it, the slowest connections are closed
    */
-  public record Totals(int connectionsMax, int greetingMax, long unansweredBytesMax, long unreadBytesMax) {
+  public record Totals(int connectionsMax, int handshakesMax, long unansweredBytesMax, long unreadBytesMax) {
     /** An idle connection takes less, with TLS about this. */
     private static final int CONNECTION_BYTES = 16 << 10;
 
     /** A handshake that is not finished takes some 50 KB. */
-    private static final int GREETING_BYTES = 128 << 10;
+    private static final int HANDSHAKE_BYTES = 128 << 10;
 
     private static final int UNANSWERED_SHARE = 4;
     private static final int UNREAD_SHARE = 4;
@@ -67,7 +67,7 @@ public record HttpServerLimits(
 
     static Totals fitting(long heapBytes, long directBytes, long openFilesMax) {
       long connections = Math.min(heapBytes / CONNECTION_BYTES, openFilesMax / OPEN_FILES_SHARE);
-      return new Totals(atMost(connections), atMost(heapBytes / GREETING_BYTES),
+      return new Totals(atMost(connections), atMost(heapBytes / HANDSHAKE_BYTES),
           heapBytes / UNANSWERED_SHARE, Math.min(heapBytes / UNREAD_SHARE, directBytes / UNREAD_SHARE_DIRECT));
     }
 

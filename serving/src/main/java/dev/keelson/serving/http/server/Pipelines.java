@@ -54,7 +54,7 @@ final class Pipelines {
     this.http = http;
     this.limits = limits;
     this.budget = new RequestBudget(limits.totals().unansweredBytesMax());
-    this.connectionTracker = new ConnectionTracker(limits.totals().connectionsMax(), limits.totals().greetingMax());
+    this.connectionTracker = new ConnectionTracker(limits.totals().connectionsMax(), limits.totals().handshakesMax());
     this.slow = new SlowReaders(limits.totals().unreadBytesMax());
     this.session = new SessionSettings(
         limits.concurrentStreamsMax(),
@@ -98,7 +98,7 @@ final class Pipelines {
     var begun = new SessionBuilder(session, router).build();
     pipeline.get(UnsentData.class).precededBy(begun::unsentBytes);
     begun.connection().addListener(new Streams(begun.connection(), trackedConnection));
-    pipeline.addLast(begun, Farewell.INSTANCE);
+    pipeline.addLast(begun, DrainHandler.INSTANCE);
   }
 
   /** Tracks whether an HTTP/2 connection is used. */
@@ -125,8 +125,8 @@ final class Pipelines {
   }
 
   /** Passes a shutdown on to the session. */
-  private static final class Farewell extends ChannelInboundHandlerAdapter {
-    static final Farewell INSTANCE = new Farewell();
+  private static final class DrainHandler extends ChannelInboundHandlerAdapter {
+    static final DrainHandler INSTANCE = new DrainHandler();
 
     @Override
     public boolean isSharable() {

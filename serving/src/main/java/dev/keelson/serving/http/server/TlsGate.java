@@ -19,7 +19,7 @@ import java.util.List;
  */
 final class TlsGate extends ByteToMessageDecoder {
   private static final int RECORD_HEADER_BYTES = 5; // RFC 8446, section 5.1
-  private static final byte[] SORRY =
+  private static final byte[] PLAIN_TEXT_ERROR =
       "HTTP/1.0 400 Bad Request\r\n\r\nClient sent an HTTP request to an HTTPS server.\n"
           .getBytes(StandardCharsets.US_ASCII);
 
@@ -54,7 +54,7 @@ final class TlsGate extends ByteToMessageDecoder {
       } else {
         refused = true;
         tls.handshakeFailed(context.channel().remoteAddress(), new NotSslRecordException());
-        context.writeAndFlush(Unpooled.wrappedBuffer(SORRY)).addListener(ChannelFutureListener.CLOSE);
+        context.writeAndFlush(Unpooled.wrappedBuffer(PLAIN_TEXT_ERROR)).addListener(ChannelFutureListener.CLOSE);
       }
     }
   }

@@ -16,19 +16,19 @@ class PaceTest {
     pace.begin(0);
     long now = 0;
     for (int minute = 0; minute < 300; minute++) {
-      pace.came(70_000);
+      pace.received(70_000);
       assertFalse(pace.isLate(now + 10 * SECOND, now - 20 * SECOND, false), "not yet");
       now += 60 * SECOND;
       assertFalse(pace.isLate(now, now - 30 * SECOND, false), "minute " + minute);
     }
-    pace.came(20_000);
+    pace.received(20_000);
     assertTrue(pace.isLate(now + 60 * SECOND, now + 30 * SECOND, false));
   }
 
   @Test
   void while_there_is_no_room_everybody_has_to_be_quick() {
     pace.begin(0);
-    pace.came(1 << 20);
+    pace.received(1 << 20);
     assertFalse(pace.isLate(20 * SECOND, -10 * SECOND, true));
     assertTrue(pace.isLate(60 * SECOND, 30 * SECOND, true));
   }

@@ -31,16 +31,16 @@ final class HeadReader {
     if (target - method > RequestHead.TARGET_BYTES_MAX) {
       throw BadRequest.headTooLong();
     }
-    boolean old = isOld(target + 1, lineEnd);
+    boolean isHttp10 = parseIsHttp10(target + 1, lineEnd);
     var fields = fields();
     int hosts = fields.count("host");
-    if (hosts > 1 || (hosts == 0 && !old)) { // RFC 9112, section 3.2
+    if (hosts > 1 || (hosts == 0 && !isHttp10)) { // RFC 9112, section 3.2
       throw hosts > 1 ? BadRequest.malformed() : BadRequest.malformed("missing required Host header");
     }
-    return new RequestHead(Latin1.text(bytes, line, method), Latin1.text(bytes, method + 1, target), old, fields);
+    return new RequestHead(Latin1.text(bytes, line, method), Latin1.text(bytes, method + 1, target), isHttp10, fields);
   }
 
-  private boolean isOld(int from, int to) throws BadRequest {
+  private boolean parseIsHttp10(int from, int to) throws BadRequest {
     if (to - from != VERSION.length() + 1 || bytes[to - 1] < '0' || bytes[to - 1] > '9') {
       throw BadRequest.malformed();
     }

@@ -5,9 +5,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * A request without its body.
  *
- * @param old whether it is HTTP/1.0
+ * @param isHttp10 whether it is HTTP/1.0
  */
-public record RequestHead(String method, String target, boolean old, Fields fields) {
+public record RequestHead(String method, String target, boolean isHttp10, Fields fields) {
   /** URLs longer than this do not pass common proxies either. */
   static final int TARGET_BYTES_MAX = 16 << 10;
 
@@ -15,12 +15,12 @@ public record RequestHead(String method, String target, boolean old, Fields fiel
 
   /** Whether the connection stays open after the response. */
   public boolean keepsAlive() {
-    return !fields.lists("connection", "close") && (!old || fields.lists("connection", "keep-alive"));
+    return !fields.lists("connection", "close") && (!isHttp10 || fields.lists("connection", "keep-alive"));
   }
 
   /** Whether the client waits for 100 Continue before it sends the body. */
   public boolean expectsContinue() {
-    return !old && fields.lists("expect", "100-continue");
+    return !isHttp10 && fields.lists("expect", "100-continue");
   }
 
   /** Returns the size of the buffer that the head keeps alive. */
@@ -35,7 +35,7 @@ public record RequestHead(String method, String target, boolean old, Fields fiel
   /** Returns a reader for the body, limited to {@code bytesMax}. Throws if the framing is invalid. */
   public RequestBody body(int bytesMax) throws BadRequest {
     int codings = fields.count("transfer-encoding");
-    if (codings > 0 && old) {
+    if (codings > 0 && isHttp10) {
       throw BadRequest.malformed(); // RFC 9112, section 6.1
     }
     if (codings > 1 || (codings == 1 && !"chunked".equalsIgnoreCase(fields.first("transfer-encoding")))) {

@@ -92,7 +92,7 @@ class InboxTest {
         if (!body.isComplete()) {
           break;
         }
-        requests.add(head.method() + " " + head.target() + " " + head.old() + " "
+        requests.add(head.method() + " " + head.target() + " " + head.isHttp10() + " "
             + new String(body.bytes(), StandardCharsets.ISO_8859_1));
         head = null;
         body = null;
