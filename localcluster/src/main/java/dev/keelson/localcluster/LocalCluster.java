@@ -47,7 +47,7 @@ public record LocalCluster(Layout layout) {
 
   public List<Node> nodes() {
     return layout.indexes().stream().map(i -> new Node(layout.holder(i), Layout.member(i),
-        hasContainers() ? layout.four().node(i) : "127.0.0.1", layout.clientUrl(i), layout.apiUrl(i),
+        hasContainers() ? layout.ipv4().node(i) : "127.0.0.1", layout.clientUrl(i), layout.apiUrl(i),
         Processes.find(layout, layout.holder(i)))).toList();
   }
 

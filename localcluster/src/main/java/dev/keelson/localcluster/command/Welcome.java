@@ -34,7 +34,7 @@ final class Welcome {
           curl http://%s:$(kubectl get service web -o jsonpath={.spec.ports[0].nodePort})  # of any node
 
           %s         # a shell in a node
-        """.formatted(layout.four().node(0), caller.isCheckout() ? "./dev node 1" : sudo + caller.command("ssh")));
+        """.formatted(layout.ipv4().node(0), caller.isCheckout() ? "./dev node 1" : sudo + caller.command("ssh")));
     lines.add("""
           export ETCDCTL_API=3 ETCDCTL_ENDPOINTS=%s
           etcdctl put greeting hello

@@ -44,7 +44,7 @@ public final class HubMain {
 
   /** Opens the members' ports last, because {@code up} takes them as the sign of readiness. */
   private static void start(Layout layout) throws IOException {
-    var addresses = layout.four();
+    var addresses = layout.ipv4();
     var proxy = new RegistryProxy(layout.indexes().stream().map(addresses::node).collect(Collectors.toSet()),
         Files.readString(layout.file("registry.key")).strip(), layout.settings().get(Setting.REGISTRIES));
     Relay.listen(new InetSocketAddress(addresses.machine(), layout.proxyPort()), proxy::serve);

@@ -25,7 +25,7 @@ final class StoreClients implements OwnerQueries.Check {
   @Override
   public boolean isAdministrator(Connection connection) throws IOException {
     for (int i : layout.indexes()) {
-      if (layout.four().node(i).equals(connection.client().getAddress().getHostAddress())) {
+      if (layout.ipv4().node(i).equals(connection.client().getAddress().getHostAddress())) {
         var init = Processes.init(layout, Layout.node(i));
         return init.isPresent()
             && new SocketOwners(Path.of("/proc/" + init.getAsLong())).isOneOf(Administrators.usual(), connection);

@@ -106,10 +106,10 @@ public record ClusterImages(
     return Wait.forever().every(POLL_PERIOD).untilPresent(() -> {
       var imports = imports(names);
       var states = imports.values().stream().flatMap(List::stream).map(NodeImport::state).toList();
-      var patience = states.contains(State.IMPORTING) ? limit
+      var maxWait = states.contains(State.IMPORTING) ? limit
           : states.contains(State.SILENT) ? SILENCE_MAX : Duration.ZERO;
       var waited = POLL_PERIOD.multipliedBy(pauses.getAndIncrement());
-      return Optional.of(imports).filter(_ -> waited.compareTo(patience) >= 0);
+      return Optional.of(imports).filter(_ -> waited.compareTo(maxWait) >= 0);
     }).orElseThrow();
   }
 

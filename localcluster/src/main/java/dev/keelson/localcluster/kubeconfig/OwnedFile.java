@@ -61,7 +61,7 @@ record OwnedFile(String owner, Path path) {
         Integer.toString(input.getBytes(UTF_8).length)));
     var result = Programs.run(command, input);
     if (!result.succeeded()) {
-      throw new IOException(result.complaint());
+      throw new IOException(result.errorText());
     }
     return result.output();
   }

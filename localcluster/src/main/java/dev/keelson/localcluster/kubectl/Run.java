@@ -1,7 +1,7 @@
 package dev.keelson.localcluster.kubectl;
 
+import static dev.keelson.localcluster.kubectl.Translation.currentForm;
 import static dev.keelson.localcluster.kubectl.Translation.join;
-import static dev.keelson.localcluster.kubectl.Translation.today;
 
 import dev.keelson.base.UserError;
 import dev.keelson.localcluster.kubectl.Arguments.Flag;
@@ -52,7 +52,7 @@ record Run(Arguments line, RunObjects objects) {
     var head = List.of("run", objects.name());
     var tail = join(dryRun(), setsFields ? List.of("--overrides=" + podOverrides()) : List.of(), command());
     return new Translation(join(head, line.words(kept), tail), Optional.empty(),
-        List.of(today(join(head, line.shown(kept), tail))));
+        List.of(currentForm(join(head, line.shown(kept), tail))));
   }
 
   /** A merge patch replaces a list, so it has to contain the whole container. */
@@ -85,7 +85,7 @@ record Run(Arguments line, RunObjects objects) {
       flags.add("--restart=" + objects.generator().restartPolicy(line));
     }
     var notes = new ArrayList<String>();
-    notes.add(today(join(List.of("create", noun, objects.name()), flags, passed, dryRun(), command())));
+    notes.add(currentForm(join(List.of("create", noun, objects.name()), flags, passed, dryRun(), command())));
     if (kind.hasReplicas()) {
       notes.add("That labels the pods app=" + objects.name() + ", and names the container after the image."
           + " \"kubectl run\" now creates only a Pod; here, add --restart=Never for one.");

@@ -46,7 +46,7 @@ record Translation(List<String> arguments, Optional<String> manifest, List<Strin
     }
     var verb = List.of("api-resources");
     return new Translation(join(verb, line.words(_ -> true)), Optional.empty(),
-        List.of(today(join(verb, line.shown(_ -> true)))));
+        List.of(currentForm(join(verb, line.shown(_ -> true)))));
   }
 
   /**
@@ -69,7 +69,7 @@ record Translation(List<String> arguments, Optional<String> manifest, List<Strin
     var command = join(List.of("--"),
         ownsAll ? words.subList(first, words.size()) : line.typed().subList(start, line.typed().size()));
     return new Translation(join(head, line.words(own), command), Optional.empty(),
-        List.of(today(join(head, line.shown(own), command))));
+        List.of(currentForm(join(head, line.shown(own), command))));
   }
 
   private static boolean isForExec(Flag flag) {
@@ -77,7 +77,7 @@ record Translation(List<String> arguments, Optional<String> manifest, List<Strin
         && (!flag.name().equals("container") || String.valueOf(flag.value()).matches("[a-z0-9-]+"));
   }
 
-  static String today(List<String> arguments) {
+  static String currentForm(List<String> arguments) {
     return "With current kubectl: kubectl " + arguments.stream().map(Scripts::word).collect(Collectors.joining(" "));
   }
 

@@ -100,7 +100,7 @@ public final class Executor {
     var result = Programs.run(run.command(), run.input());
     if (!result.succeeded() && !run.mayFail()) {
       var program = run.command().get(run.command().getFirst().equals("nsenter") ? 2 : 0);
-      throw new UserError(program + " failed (" + result.complaint() + "): correct that, and run this command again");
+      throw new UserError(program + " failed (" + result.errorText() + "): correct that, and run this command again");
     }
   }
 

@@ -50,7 +50,7 @@ public final class Programs {
     }
 
     /** Returns standard error as one line, or else the exit code. */
-    public String complaint() {
+    public String errorText() {
       return errors.isBlank() ? "exit code " + status : errors.strip().replaceAll("\\s+", " ");
     }
   }

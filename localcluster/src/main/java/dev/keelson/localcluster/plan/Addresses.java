@@ -8,12 +8,12 @@ package dev.keelson.localcluster.plan;
  */
 public record Addresses(String prefix, int length, String pods, String services) {
   /** {@code network} is the value of {@link Setting#NETWORK}. */
-  static Addresses four(String network) {
+  static Addresses ipv4(String network) {
     return network.isEmpty() ? new Addresses("10.89.0.", 24, "10.244.0.0/16", "10.96.0.0/12")
         : new Addresses(network + ".0.", 24, network + ".64.0/18", network + ".128.0/17");
   }
 
-  static Addresses six(String network) {
+  static Addresses ipv6(String network) {
     var base = "fd00:" + (network.isEmpty() ? "10.89" : network).replace('.', ':');
     return new Addresses(base + "::", 64, base + ":100::/56", base + ":200::/112");
   }
@@ -38,7 +38,7 @@ public record Addresses(String prefix, int length, String pods, String services)
     return prefix + "200-" + prefix + "250";
   }
 
-  boolean isSix() {
+  boolean isIpv6() {
     return prefix.contains(":");
   }
 }

@@ -18,7 +18,7 @@ public final class Changes {
       Stream.of(Setting.PROXY_MODE, Setting.CLASSIC_NAMES, Setting.EGRESS, Setting.DNS)).toList();
 
   /** Names that {@code up} overwrites and {@code down --wipe} deletes, so they must not belong to anything else. */
-  private static final Set<String> TELLING_FILES = Set.of("pki", "images", "join", "network", "node.sh", "node-bin");
+  private static final Set<String> CLUSTER_FILES = Set.of("pki", "images", "join", "network", "node.sh", "node-bin");
 
   private static final Settings NEW_CLUSTER = new Settings(
       Map.of(Setting.FAILOVER, "fast", Setting.REBALANCE, "true", Setting.LIST_REMOVED_VERSIONS, "false"));
@@ -31,7 +31,7 @@ public final class Changes {
    * @throws UserError if the flags contradict each other or the cluster's data
    */
   public static Settings apply(Optional<Settings> saved, Map<Setting, String> given, Running running, Caller caller) {
-    var foreign = running.files().stream().filter(TELLING_FILES::contains).sorted().findFirst();
+    var foreign = running.files().stream().filter(CLUSTER_FILES::contains).sorted().findFirst();
     if (saved.isEmpty() && foreign.isPresent()) {
       throw new UserError("the directory does not contain a local cluster, and \"" + foreign.get()
           + "\" in it would be overwritten: choose an empty directory with --dir");

@@ -41,7 +41,7 @@ public final class EgressPlan {
             ip saddr %3$s oifname != { lo, %2$s } masquerade
           }
         }
-        """.formatted(table(layout), layout.name(), layout.four().nodes())
+        """.formatted(table(layout), layout.name(), layout.ipv4().nodes())
         + (firewall.forwards() ? "" : "add table ip " + WAS_OFF + "\n")));
     if (!firewall.forwards()) {
       steps.add(NetworkPlan.kernel("net/ipv4/ip_forward", 1));

@@ -66,16 +66,16 @@ public record Layout(Path directory, Settings settings) {
     return hasContainers() ? node(index) : member(index);
   }
 
-  public Addresses four() {
-    return Addresses.four(settings.get(Setting.NETWORK));
+  public Addresses ipv4() {
+    return Addresses.ipv4(settings.get(Setting.NETWORK));
   }
 
-  Addresses six() {
-    return Addresses.six(settings.get(Setting.NETWORK));
+  Addresses ipv6() {
+    return Addresses.ipv6(settings.get(Setting.NETWORK));
   }
 
   List<Addresses> families(boolean hasIpv6) {
-    return hasIpv6 ? List.of(four(), six()) : List.of(four());
+    return hasIpv6 ? List.of(ipv4(), ipv6()) : List.of(ipv4());
   }
 
   public int clientPort(int index) {

@@ -12,23 +12,23 @@ final class NetworkPlan {
   private NetworkPlan() {}
 
   static List<Step> hub(Layout layout, boolean hasIpv6) {
-    var four = layout.four();
-    var six = layout.six();
+    var ipv4 = layout.ipv4();
+    var ipv6 = layout.ipv6();
     var hub = layout.name(Layout.HUB);
     var steps = new ArrayList<Step>();
     steps.add(ip("netns add " + hub, "link add " + layout.name() + " type veth peer name machine netns " + hub,
-        "addr add " + four.machine() + "/24 dev " + layout.name(), "link set " + layout.name() + " up"));
+        "addr add " + ipv4.machine() + "/24 dev " + layout.name(), "link set " + layout.name() + " up"));
     steps.add(in(hub, ip("link set lo up", "link add bridge type bridge", "link set bridge address " + mac(1),
-        "link set machine master bridge up", "addr add " + four.hub() + "/24 dev bridge", "link set bridge up",
-        layout.settings().is(Setting.EGRESS) ? "route add default via " + four.machine()
+        "link set machine master bridge up", "addr add " + ipv4.hub() + "/24 dev bridge", "link set bridge up",
+        layout.settings().is(Setting.EGRESS) ? "route add default via " + ipv4.machine()
             : "route add unreachable default",
         // The machine would send these back to the nodes.
-        "route add unreachable " + four.pods(), "route add unreachable " + four.services())));
+        "route add unreachable " + ipv4.pods(), "route add unreachable " + ipv4.services())));
     steps.add(in(hub, kernel("net/ipv4/ip_forward", 1)));
     if (hasIpv6) {
-      steps.add(in(hub, ip("addr add " + six.hub() + "/64 dev bridge nodad", "route add unreachable ::/0")));
+      steps.add(in(hub, ip("addr add " + ipv6.hub() + "/64 dev bridge nodad", "route add unreachable ::/0")));
       steps.add(in(hub, kernel("net/ipv6/conf/all/forwarding", 1)));
-      steps.add(ip("addr add " + six.machine() + "/64 dev " + layout.name() + " nodad").optional());
+      steps.add(ip("addr add " + ipv6.machine() + "/64 dev " + layout.name() + " nodad").optional());
     }
     return steps;
   }
@@ -40,7 +40,7 @@ final class NetworkPlan {
     var inside = new ArrayList<>(List.of("link set lo up", "link set eth0 address " + mac(11 + index) + " up"));
     for (var family : layout.families(hasIpv6)) {
       inside.add("addr add " + family.node(index) + "/" + family.length() + " dev eth0"
-          + (family.isSix() ? " nodad" : ""));
+          + (family.isIpv6() ? " nodad" : ""));
       inside.add("route add default via " + family.hub());
     }
     return List.of(
@@ -81,7 +81,7 @@ final class NetworkPlan {
             ip daddr { %2$s } tcp dport 2379 reject with tcp reset
           }
         }
-        """.formatted(layout.four().machine(), Services.list(layout.indexes(), layout.four()::node));
+        """.formatted(layout.ipv4().machine(), Services.list(layout.indexes(), layout.ipv4()::node));
   }
 
   /**
@@ -99,7 +99,7 @@ final class NetworkPlan {
             %1$s saddr %2$s ct original %1$s daddr %3$s masquerade
           }
         }
-        """.formatted(family.isSix() ? "ip6" : "ip", family.machine(), family.services()))
+        """.formatted(family.isIpv6() ? "ip6" : "ip", family.machine(), family.services()))
         .collect(Collectors.joining());
   }
 
@@ -108,12 +108,12 @@ final class NetworkPlan {
     var steps = new ArrayList<Step>();
     for (var family : layout.families(hasIpv6)) {
       var toPods = layout.indexes().stream().flatMap(i -> podRanges.getOrDefault(i, List.of()).stream()
-          .filter(range -> range.matches("[\\da-f.:]+/\\d+") && range.contains(":") == family.isSix())
+          .filter(range -> range.matches("[\\da-f.:]+/\\d+") && range.contains(":") == family.isIpv6())
           .map(range -> "route replace " + range + " via " + family.node(i)));
       var toServices = "route replace " + family.services()
           + layout.indexes().stream().map(i -> " nexthop via " + family.node(i)).collect(Collectors.joining());
       var run = ip(Stream.concat(toPods, Stream.of(toServices)).toArray(String[]::new));
-      steps.add(family.isSix() ? run.optional() : run);
+      steps.add(family.isIpv6() ? run.optional() : run);
     }
     return steps;
   }

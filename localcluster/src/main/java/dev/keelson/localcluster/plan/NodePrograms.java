@@ -27,14 +27,14 @@ final class NodePrograms {
 
   /** The daemon pulls as the agent's containerd does: from the local registry, or else through the proxy. */
   static String docker(Layout layout, Host host, Path run, Path log) {
-    var four = layout.four();
-    var mirror = layout.hasDockerRegistry() ? four.hub() + ":5000" : four.machine() + ":" + layout.registryPort();
+    var ipv4 = layout.ipv4();
+    var mirror = layout.hasDockerRegistry() ? ipv4.hub() + ":5000" : ipv4.machine() + ":" + layout.registryPort();
     return """
         #!/bin/sh
         keelson=%s cluster=%s run=%s log=%s
         mirror=%s proxy=%s no_proxy_for=%s etcd_image=%s
         """.formatted(word(host.product().program()), word(layout.directory()), word(run), word(log), mirror,
-        four.machine() + ":" + layout.proxyPort(), String.join(",", four.nodes(), four.pods(), four.services()),
+        ipv4.machine() + ":" + layout.proxyPort(), String.join(",", ipv4.nodes(), ipv4.pods(), ipv4.services()),
         TutorialEtcdImage.NAME) + Scripts.text("docker.sh").substring("#!/bin/sh\n".length());
   }
 }

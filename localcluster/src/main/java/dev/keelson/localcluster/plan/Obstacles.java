@@ -83,13 +83,13 @@ public final class Obstacles {
 
   /** A narrower route into the large service range wins over ours, and keeps working. */
   private static Optional<String> takenRange(Layout layout, List<String> routes, Caller caller) {
-    var four = layout.four();
-    for (var range : List.of(four.nodes(), four.pods(), four.services())) {
+    var ipv4 = layout.ipv4();
+    for (var range : List.of(ipv4.nodes(), ipv4.pods(), ipv4.services())) {
       for (var route : routes) {
         var target = Stream.of(route.split(" ")).limit(2).filter(word -> word.matches("[\\d.]{7,}(/\\d+)?")).findFirst()
             .filter(found -> length(found) >= PREFIX_MIN && !(route + " ").contains(" dev " + layout.name() + " "));
         if (target.isPresent() && (covers(target.get(), range)
-            || (!range.equals(four.services()) && covers(range, target.get())))) {
+            || (!range.equals(ipv4.services()) && covers(range, target.get())))) {
           var other = layout.settings().get(Setting.NETWORK).equals("172.29") ? "172.30" : "172.29";
           return Optional.of("this machine already has a route to " + range + " (" + route.strip()
               + "): choose another network, as with " + caller.setting(Setting.NETWORK, other));

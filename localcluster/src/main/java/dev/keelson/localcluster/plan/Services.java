@@ -23,7 +23,7 @@ final class Services {
    * many threads would stretch a garbage collection to seconds while pods start. So it gets a higher priority.
    */
   static String member(Layout layout, Host host, int index) {
-    var address = layout.four().node(index);
+    var address = layout.ipv4().node(index);
     var families = layout.families(host.network().hasIpv6());
     return """
         #!/bin/sh
@@ -41,7 +41,7 @@ final class Services {
           --cert-dir %9$s --write-kubeconfig %10$s
         """.formatted(word(host.product().program()), Layout.member(index),
         word(layout.file(Layout.node(index) + "/member")), address,
-        list(layout.indexes(), i -> Layout.member(i) + "=https://" + layout.four().node(i) + ":2380"),
+        list(layout.indexes(), i -> Layout.member(i) + "=https://" + layout.ipv4().node(i) + ":2380"),
         list(families, Addresses::pods), list(families, Addresses::services), list(families, Addresses::balancers),
         word(layout.file("pki")), word(layout.kubeconfig(index)),
         SWITCHES.stream().flatMap(each -> layout.settings().find(each).map(value -> " --" + each.key() + "=" + value)
@@ -54,9 +54,9 @@ final class Services {
   }
 
   static String agent(Layout layout, Host host, int index) {
-    var four = layout.four();
+    var ipv4 = layout.ipv4();
     var settings = layout.settings();
-    var mirror = layout.hasDockerRegistry() ? four.hub() + ":5000" : four.machine() + ":" + layout.registryPort();
+    var mirror = layout.hasDockerRegistry() ? ipv4.hub() + ":5000" : ipv4.machine() + ":" + layout.registryPort();
     return """
         #!/bin/sh
         until [ -s %1$s ]; do sleep 0.3; done
@@ -70,10 +70,10 @@ final class Services {
           --pod-manifest-path /etc/kubernetes/manifests --shutdown-grace-period 20s \\
           --eviction-hard 'memory.available<100Mi,nodefs.available<1Gi,imagefs.available<1Gi,pid.available<5%%'
         """.formatted(word(layout.file("join")), word(layout.file("registry.key")),
-        four.machine() + ":" + layout.proxyPort(), String.join(",", four.nodes(), four.pods(), four.services()),
+        ipv4.machine() + ":" + layout.proxyPort(), String.join(",", ipv4.nodes(), ipv4.pods(), ipv4.services()),
         word(host.product().program()), list(layout.families(host.network().hasIpv6()), each -> each.node(index)),
         settings.get(Setting.PROXY_MODE) + (settings.is(Setting.CLASSIC_NAMES) ? " --classic-names" : ""), mirror,
-        word(ociRuntime(layout, host, index)), four.services().replaceFirst("0/.*", "10"));
+        word(ociRuntime(layout, host, index)), ipv4.services().replaceFirst("0/.*", "10"));
   }
 
   /** Returns a node's OCI runtime. The default is crun, which is faster, or runc if crun is not installed. */

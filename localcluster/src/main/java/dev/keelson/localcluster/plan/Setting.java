@@ -41,14 +41,14 @@ public enum Setting {
 
   private static final String OCTET = "(25[0-5]|2[0-4]\\d|1\\d\\d|[1-9]?\\d)";
 
-  private final String usual;
+  private final String defaultValue;
   private final String variable;
   @SuppressWarnings("ImmutableEnumChecker") // all of them are stateless
   private final Predicate<String> isValid;
   private final String expected;
 
-  Setting(String usual, String variable, Predicate<String> isValid, String expected) {
-    this.usual = usual;
+  Setting(String defaultValue, String variable, Predicate<String> isValid, String expected) {
+    this.defaultValue = defaultValue;
     this.variable = variable;
     this.isValid = isValid;
     this.expected = expected;
@@ -64,8 +64,8 @@ public enum Setting {
     return variable.isEmpty() ? Optional.empty() : Optional.of(variable);
   }
 
-  String usual() {
-    return usual;
+  String defaultValue() {
+    return defaultValue;
   }
 
   /** Describes the valid values if this value is invalid. An empty value stands for the default. */

@@ -18,7 +18,7 @@ public record Settings(Map<Setting, String> values) {
 
   public Settings {
     values = values.entrySet().stream()
-        .filter(entry -> !entry.getValue().isEmpty() && !entry.getValue().equals(entry.getKey().usual()))
+        .filter(entry -> !entry.getValue().isEmpty() && !entry.getValue().equals(entry.getKey().defaultValue()))
         .collect(Collectors.toUnmodifiableMap(Map.Entry::getKey, Map.Entry::getValue));
   }
 
@@ -51,7 +51,7 @@ public record Settings(Map<Setting, String> values) {
   }
 
   public String get(Setting setting) {
-    return values.getOrDefault(setting, setting.usual());
+    return values.getOrDefault(setting, setting.defaultValue());
   }
 
   /** Returns the value, or empty if the setting has its default. */

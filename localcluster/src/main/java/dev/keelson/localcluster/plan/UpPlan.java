@@ -145,7 +145,7 @@ public record UpPlan(Layout layout, Host host) {
           log: {level: warn, accesslog: {disabled: true}}
           storage: {filesystem: {rootdirectory: '%s'}, delete: {enabled: true}}
           http: {addr: "%s:5000"}
-          """.formatted(layout.samples().toString().replace("'", "''"), layout.four().hub())));
+          """.formatted(layout.samples().toString().replace("'", "''"), layout.ipv4().hub())));
       steps.add(new Start(Layout.REGISTRY, NetworkPlan.in(hub, List.of("docker-registry", "serve", config.toString())),
           Optional.of(hub)));
     }
@@ -158,7 +158,7 @@ public record UpPlan(Layout layout, Host host) {
     var disk = layout.file(node);
     var command = List.of("unshare", "--mount", "--uts", "--ipc", "--cgroup", "--pid", "--fork",
         "--kill-child=PWR", "bash", layout.file("node.sh").toString(), node, disk.toString(),
-        layout.four().node(index), layout.directory().toString(), host.product().home().toString(),
+        layout.ipv4().node(index), layout.directory().toString(), host.product().home().toString(),
         host.product().javaHome().toString());
     return List.of(new RemoveGroup(name), new CreateGroup(name),
         Write.program(disk.resolve("services/member"), Services.member(layout, host, index)),
@@ -188,7 +188,7 @@ public record UpPlan(Layout layout, Host host) {
   /** Agents wait for this file. It holds the join token, so it is secret. */
   public List<Step> invite(Secrets secrets) {
     return List.of(Write.secret(layout.file("join"), secrets.serverToken().bearer() + "@"
-        + Services.list(layout.indexes(), i -> "https://" + layout.four().node(i) + ":6443") + "\n"));
+        + Services.list(layout.indexes(), i -> "https://" + layout.ipv4().node(i) + ":6443") + "\n"));
   }
 
   /** Adds the machine's routes to services, and to the pod CIDRs of each node. */

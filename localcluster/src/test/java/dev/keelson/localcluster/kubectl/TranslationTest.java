@@ -61,7 +61,7 @@ final class TranslationTest {
       run a --image b --restart Never --dry-run x | run a --image=b --restart=Never --dry-run=client -- x
       """)
   void an_old_form_becomes_the_current_one_and_shows_it(String old, String current) {
-    assertEquals(new Translation(words(current), Optional.empty(), List.of(Translation.today(words(current)))),
+    assertEquals(new Translation(words(current), Optional.empty(), List.of(Translation.currentForm(words(current)))),
         translate(old));
   }
 

@@ -59,9 +59,9 @@ final class SettingsTest {
     var usual = new Layout(Path.of("/src/keelson/run"), Settings.DEFAULT);
     assertEquals("k8cb17-hub", usual.name("hub"));
     assertEquals(List.of("10.89.0.13", "fd00:10:89::13", 32_379, 26_443, 2382),
-        List.of(usual.four().node(2), usual.six().node(2), usual.clientPort(2), usual.apiPort(2), usual.proxyPort()));
+        List.of(usual.ipv4().node(2), usual.ipv6().node(2), usual.clientPort(2), usual.apiPort(2), usual.proxyPort()));
     var moved = Examples.layout(Map.of(Setting.NETWORK, "172.29", Setting.PORT_BASE, "12000"));
     assertEquals(List.of("172.29.0.2", "172.29.64.0/18", "fd00:172:29:200::/112", 12_010, 12_012), List.of(
-        moved.four().machine(), moved.four().pods(), moved.six().services(), moved.clientPort(1), moved.apiPort(1)));
+        moved.ipv4().machine(), moved.ipv4().pods(), moved.ipv6().services(), moved.clientPort(1), moved.apiPort(1)));
   }
 }
