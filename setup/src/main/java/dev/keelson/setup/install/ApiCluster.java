@@ -55,7 +55,7 @@ import org.jspecify.annotations.Nullable;
 /** Calls the API as the administrator on a server, and as the node on a node. Only the command's thread uses it. */
 final class ApiCluster implements Cluster, AutoCloseable {
   /** Covers a server that is restarting, or has not yet signed a new token. */
-  private static final Duration DISCOVERY_PATIENCE = Duration.ofSeconds(8);
+  private static final Duration DISCOVERY_TIMEOUT = Duration.ofSeconds(8);
   private static final int CONNECT_MILLIS_MAX = 3_000;
   private static final int HANDSHAKE_MILLIS_MAX = 10_000;
   private static final List<String> UNREADY_TAINTS = List.of(Taints.NOT_READY, Taints.UNREACHABLE);
@@ -66,7 +66,7 @@ final class ApiCluster implements Cluster, AutoCloseable {
 
   @Override
   public Verified verify(JoinTicket ticket) throws InterruptedException {
-    var found = ClusterDiscovery.verify(ticket, SystemTime.CLOCK, DISCOVERY_PATIENCE);
+    var found = ClusterDiscovery.verify(ticket, SystemTime.CLOCK, DISCOVERY_TIMEOUT);
     if (ticket.token().isForServers()) {
       new ServerJoinClient(found, new SecureRandom()).checkKey();
     }

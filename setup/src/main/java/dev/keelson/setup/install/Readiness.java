@@ -118,6 +118,6 @@ final class Readiness {
   }
 
   private String explain(String reason, Program program, Instant since) throws InterruptedException {
-    return reason + units.lastComplaint(program, since).map(complaint -> " (logged: " + complaint + ")").orElse("");
+    return reason + units.lastWarning(program, since).map(complaint -> " (logged: " + complaint + ")").orElse("");
   }
 }

@@ -98,7 +98,7 @@ final class Units {
   }
 
   /** The program's last warning, error or reason for waiting, unless that is older than {@code from}. */
-  Optional<String> lastComplaint(Program program, Instant from) throws InterruptedException {
+  Optional<String> lastWarning(Program program, Instant from) throws InterruptedException {
     var lines = systemd.lastLog(program.unit(), from.isAfter(since) ? from : since, LOG_LINES);
     return lastMessage(lines, Set.of("warn", "error", "fatal"), false);
   }
@@ -116,8 +116,8 @@ final class Units {
         return Optional.of(line.substring(line.indexOf(": ") + 2));
       }
       if (!line.startsWith("{")) {
-        boolean telling = orPlainLine && !line.isBlank() && !Character.isWhitespace(line.charAt(0));
-        plain = plain.or(() -> Optional.of(line).filter(_ -> telling));
+        boolean isMessage = orPlainLine && !line.isBlank() && !Character.isWhitespace(line.charAt(0));
+        plain = plain.or(() -> Optional.of(line).filter(_ -> isMessage));
         continue;
       }
       try {

@@ -110,7 +110,7 @@ public final class ClusterSecrets {
               + "; all Secrets stay readable, and \"keelson secrets rotate\" continues it");
         }
       }
-      obstacle.ifPresent(what -> lines.atLeisure("Waiting for " + what));
+      obstacle.ifPresent(what -> lines.printIfDue("Waiting for " + what));
       return progress.stage() == Stage.DONE;
     }
 
@@ -186,11 +186,11 @@ public final class ClusterSecrets {
         stage = now.stage();
         print(line);
       } else if (now.waitingFor().isEmpty()) {
-        atLeisure(line);
+        printIfDue(line);
       }
     }
 
-    void atLeisure(String line) {
+    void printIfDue(String line) {
       if (clock.instant().isAfter(lastAt.plus(QUIET))) {
         print(line);
       }

@@ -55,7 +55,7 @@ public abstract class StatusCommand implements Callable<Integer> {
   @Option(names = "--wait", paramLabel = "TIME", defaultValue = "0s", converter = DurationConverter.class,
       description = "Repeat the check for this long until the cluster is healthy, for example after a restart (default:"
           + " ${DEFAULT-VALUE}).")
-  private Duration patience = Duration.ZERO;
+  private Duration maxWait = Duration.ZERO;
 
   /** The cluster of {@code keelson up}, if there is one. */
   protected abstract Optional<Target.Kubeconfigs> localCluster();
@@ -81,7 +81,7 @@ public abstract class StatusCommand implements Callable<Integer> {
 
   /** Returns the first healthy report, or the last one when {@code --wait} has passed. */
   private Report awaitHealth(PrintWriter err) throws IOException, InterruptedException {
-    var end = SystemTime.CLOCK.instant().plus(patience);
+    var end = SystemTime.CLOCK.instant().plus(maxWait);
     var shown = new AtomicReference<>("");
     return Wait.forever().every(PAUSE).untilPresent(() -> {
       var report = check();
