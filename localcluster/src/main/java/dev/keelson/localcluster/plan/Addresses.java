@@ -3,17 +3,17 @@ package dev.keelson.localcluster.plan;
 /**
  * The addresses of a local cluster in one IP family. Nodes count from 0.
  *
- * @param prefix of the addresses on the hub's bridge, up to their last number
- * @param length of that network's prefix, in bits
+ * @param prefix the text that precedes the last number of each address on the hub's bridge
+ * @param length the prefix length of that network
  */
 public record Addresses(String prefix, int length, String pods, String services) {
   /** {@code network} is the value of {@link Setting#NETWORK}. */
-  static Addresses four(String network) {
+  static Addresses ipv4(String network) {
     return network.isEmpty() ? new Addresses("10.89.0.", 24, "10.244.0.0/16", "10.96.0.0/12")
         : new Addresses(network + ".0.", 24, network + ".64.0/18", network + ".128.0/17");
   }
 
-  static Addresses six(String network) {
+  static Addresses ipv6(String network) {
     var base = "fd00:" + (network.isEmpty() ? "10.89" : network).replace('.', ':');
     return new Addresses(base + "::", 64, base + ":100::/56", base + ":200::/112");
   }
@@ -38,7 +38,7 @@ public record Addresses(String prefix, int length, String pods, String services)
     return prefix + "200-" + prefix + "250";
   }
 
-  boolean isSix() {
+  boolean isIpv6() {
     return prefix.contains(":");
   }
 }

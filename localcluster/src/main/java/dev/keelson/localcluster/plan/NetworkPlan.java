@@ -7,28 +7,28 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The network of the nodes: a namespace for each, joined with each other and the machine by the hub's bridge. */
+/** Plans a network namespace for each node, and the hub's bridge that connects the nodes and the machine. */
 final class NetworkPlan {
   private NetworkPlan() {}
 
   static List<Step> hub(Layout layout, boolean hasIpv6) {
-    var four = layout.four();
-    var six = layout.six();
+    var ipv4 = layout.ipv4();
+    var ipv6 = layout.ipv6();
     var hub = layout.name(Layout.HUB);
     var steps = new ArrayList<Step>();
     steps.add(ip("netns add " + hub, "link add " + layout.name() + " type veth peer name machine netns " + hub,
-        "addr add " + four.machine() + "/24 dev " + layout.name(), "link set " + layout.name() + " up"));
+        "addr add " + ipv4.machine() + "/24 dev " + layout.name(), "link set " + layout.name() + " up"));
     steps.add(in(hub, ip("link set lo up", "link add bridge type bridge", "link set bridge address " + mac(1),
-        "link set machine master bridge up", "addr add " + four.hub() + "/24 dev bridge", "link set bridge up",
-        layout.settings().is(Setting.EGRESS) ? "route add default via " + four.machine()
+        "link set machine master bridge up", "addr add " + ipv4.hub() + "/24 dev bridge", "link set bridge up",
+        layout.settings().is(Setting.EGRESS) ? "route add default via " + ipv4.machine()
             : "route add unreachable default",
         // The machine would send these back to the nodes.
-        "route add unreachable " + four.pods(), "route add unreachable " + four.services())));
+        "route add unreachable " + ipv4.pods(), "route add unreachable " + ipv4.services())));
     steps.add(in(hub, kernel("net/ipv4/ip_forward", 1)));
     if (hasIpv6) {
-      steps.add(in(hub, ip("addr add " + six.hub() + "/64 dev bridge nodad", "route add unreachable ::/0")));
+      steps.add(in(hub, ip("addr add " + ipv6.hub() + "/64 dev bridge nodad", "route add unreachable ::/0")));
       steps.add(in(hub, kernel("net/ipv6/conf/all/forwarding", 1)));
-      steps.add(ip("addr add " + six.machine() + "/64 dev " + layout.name() + " nodad").optional());
+      steps.add(ip("addr add " + ipv6.machine() + "/64 dev " + layout.name() + " nodad").optional());
     }
     return steps;
   }
@@ -40,7 +40,7 @@ final class NetworkPlan {
     var inside = new ArrayList<>(List.of("link set lo up", "link set eth0 address " + mac(11 + index) + " up"));
     for (var family : layout.families(hasIpv6)) {
       inside.add("addr add " + family.node(index) + "/" + family.length() + " dev eth0"
-          + (family.isSix() ? " nodad" : ""));
+          + (family.isIpv6() ? " nodad" : ""));
       inside.add("route add default via " + family.hub());
     }
     return List.of(
@@ -50,14 +50,14 @@ final class NetworkPlan {
   }
 
   /**
-   * Fixed, so that the neighbours' ARP entries stay valid when a node's network is created again. A bridge without an
-   * address would take that of one of its ports.
+   * Returns a fixed MAC address, so that the neighbours' ARP entries stay valid when a node's network is created again.
+   * A bridge without an address would take that of one of its ports.
    */
   private static String mac(int host) {
     return "02:00:00:00:00:%02x".formatted(host);
   }
 
-  /** The link would stay for as long as sockets linger in the namespace. A killed start may not have created it. */
+  /** Deletes the link explicitly, because lingering sockets keep a namespace alive. After a kill it may be missing. */
   static List<Step> removeNode(Layout layout, int index) {
     var node = Layout.node(index);
     return List.of(in(layout.name(Layout.HUB), ip("link delete " + node).optional()),
@@ -65,8 +65,8 @@ final class NetworkPlan {
   }
 
   /**
-   * The store knows nothing of Kubernetes' permissions, so it is for the machine and the nodes, not for pods. The
-   * second chain stops a pod before a service could give its packets the node's address.
+   * Blocks pods from the store, which does not enforce Kubernetes' permissions. The second chain stops a pod before a
+   * service could give its packets the node's address.
    */
   private static String storeRules(Layout layout) {
     return """
@@ -81,12 +81,12 @@ final class NetworkPlan {
             ip daddr { %2$s } tcp dport 2379 reject with tcp reset
           }
         }
-        """.formatted(layout.four().machine(), Services.list(layout.indexes(), layout.four()::node));
+        """.formatted(layout.ipv4().machine(), Services.list(layout.indexes(), layout.ipv4()::node));
   }
 
   /**
    * With the classic chains, the proxy does not masquerade connections from outside to a cluster IP. An endpoint on
-   * another node would then answer the machine directly, from an address that it has not asked.
+   * another node would then answer the machine directly, from an address that the machine did not connect to.
    */
   private static String machineRules(Layout layout, boolean hasIpv6) {
     if (!layout.settings().is(Setting.CLASSIC_NAMES)) {
@@ -99,26 +99,26 @@ final class NetworkPlan {
             %1$s saddr %2$s ct original %1$s daddr %3$s masquerade
           }
         }
-        """.formatted(family.isSix() ? "ip6" : "ip", family.machine(), family.services()))
+        """.formatted(family.isIpv6() ? "ip6" : "ip", family.machine(), family.services()))
         .collect(Collectors.joining());
   }
 
-  /** The machine reaches pods through their node, and services through any node. It may have IPv6 turned off. */
+  /** The machine reaches pods through their node, and services through any node. IPv6 routes may fail. */
   static List<Step> routes(Layout layout, boolean hasIpv6, Map<Integer, List<String>> podRanges) {
     var steps = new ArrayList<Step>();
     for (var family : layout.families(hasIpv6)) {
       var toPods = layout.indexes().stream().flatMap(i -> podRanges.getOrDefault(i, List.of()).stream()
-          .filter(range -> range.matches("[\\da-f.:]+/\\d+") && range.contains(":") == family.isSix())
+          .filter(range -> range.matches("[\\da-f.:]+/\\d+") && range.contains(":") == family.isIpv6())
           .map(range -> "route replace " + range + " via " + family.node(i)));
       var toServices = "route replace " + family.services()
           + layout.indexes().stream().map(i -> " nexthop via " + family.node(i)).collect(Collectors.joining());
       var run = ip(Stream.concat(toPods, Stream.of(toServices)).toArray(String[]::new));
-      steps.add(family.isSix() ? run.optional() : run);
+      steps.add(family.isIpv6() ? run.optional() : run);
     }
     return steps;
   }
 
-  /** Routes go with the interface. */
+  /** Deletes the link and the namespaces. The kernel removes the routes with the link. */
   static List<Step> remove(Layout layout, Running running) {
     var commands = Stream.concat(running.hasLink() ? Stream.of("link delete " + layout.name()) : Stream.empty(),
         running.namespaces().stream().sorted().map(part -> "netns delete " + layout.name(part)));

@@ -11,12 +11,12 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** Says why a machine cannot run a local cluster, before anything is changed. */
+/** Checks whether a machine can run a local cluster, before anything is changed. */
 public final class Obstacles {
   /** Stands for the CNI plugins, which are not on the PATH. */
   public static final String CNI_PLUGINS = "the CNI plugins";
 
-  /** With Debian's packages. */
+  /** The required programs, and the Debian package of each. */
   private static final Map<String, String> NEEDED = Map.of("containerd", "containerd", "nft", "nftables",
       "ip", "iproute2", "conntrack", "conntrack", "nsenter", "util-linux", "unshare", "util-linux",
       "setpriv", "util-linux", "bash", "bash", CNI_PLUGINS, "containernetworking-plugins");
@@ -47,7 +47,7 @@ public final class Obstacles {
     return ports;
   }
 
-  /** Why there can be no nodes with containers. */
+  /** Returns the reason why real nodes cannot run, if there is one. */
   public static Optional<String> toContainers(Layout layout, Host host, Caller caller) {
     if (!host.isRoot()) {
       return Optional.of("only root can create nodes: run \"sudo " + caller.command("up") + "\""
@@ -83,13 +83,13 @@ public final class Obstacles {
 
   /** A narrower route into the large service range wins over ours, and keeps working. */
   private static Optional<String> takenRange(Layout layout, List<String> routes, Caller caller) {
-    var four = layout.four();
-    for (var range : List.of(four.nodes(), four.pods(), four.services())) {
+    var ipv4 = layout.ipv4();
+    for (var range : List.of(ipv4.nodes(), ipv4.pods(), ipv4.services())) {
       for (var route : routes) {
         var target = Stream.of(route.split(" ")).limit(2).filter(word -> word.matches("[\\d.]{7,}(/\\d+)?")).findFirst()
             .filter(found -> length(found) >= PREFIX_MIN && !(route + " ").contains(" dev " + layout.name() + " "));
         if (target.isPresent() && (covers(target.get(), range)
-            || (!range.equals(four.services()) && covers(range, target.get())))) {
+            || (!range.equals(ipv4.services()) && covers(range, target.get())))) {
           var other = layout.settings().get(Setting.NETWORK).equals("172.29") ? "172.30" : "172.29";
           return Optional.of("this machine already has a route to " + range + " (" + route.strip()
               + "): choose another network, as with " + caller.setting(Setting.NETWORK, other));
@@ -112,9 +112,9 @@ public final class Obstacles {
     return network.contains("/") ? Integer.parseInt(network.substring(network.indexOf('/') + 1)) : 32;
   }
 
-  /** Refuses ports that others listen on. {@code before} has the settings of what runs. */
+  /** Fails if another program listens on a needed port. {@code before} is the layout of the running cluster. */
   public static void checkPorts(Layout layout, Layout before, Running running, Host host, Caller caller) {
-    // An up that was killed may have left the forwarder alone, and a forwarder of earlier versions is not recognised.
+    // An up that was killed may have left only the forwarder, and a forwarder of earlier versions is not recognised.
     boolean forwards = running.processes().contains(Layout.FORWARDER)
         || (!running.files().contains("up.conf") && running.namespaces().contains(Layout.HUB));
     var own = before.indexes().stream()

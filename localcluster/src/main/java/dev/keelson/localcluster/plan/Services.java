@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** The command lines of servers and agents. Those in nodes are scripts, which anybody can read and change. */
+/** Builds the command lines of servers and agents. In a node they are scripts, which users can read and edit. */
 final class Services {
   /** The settings that are flags of the servers, with the same names. */
   static final List<Setting> SWITCHES = List.of(Setting.POD_NETWORK, Setting.DISABLE_NETWORK_POLICY,
@@ -16,14 +16,14 @@ final class Services {
   private Services() {}
 
   /**
-   * The members share one machine's memory, so each uses C1 only.
+   * Returns the script that starts a node's server. The members share one machine's memory, so each uses C1 only.
    * {@code KEELSON_JAVA_OPTS=-XX:TieredStopAtLevel=4} gives them C2 as well.
    *
    * <p>An installed server has a cgroup of its own. Here it shares one with the agent and the container runtime, whose
    * many threads would stretch a garbage collection to seconds while pods start. So it gets a higher priority.
    */
   static String member(Layout layout, Host host, int index) {
-    var address = layout.four().node(index);
+    var address = layout.ipv4().node(index);
     var families = layout.families(host.network().hasIpv6());
     return """
         #!/bin/sh
@@ -41,7 +41,7 @@ final class Services {
           --cert-dir %9$s --write-kubeconfig %10$s
         """.formatted(word(host.product().program()), Layout.member(index),
         word(layout.file(Layout.node(index) + "/member")), address,
-        list(layout.indexes(), i -> Layout.member(i) + "=https://" + layout.four().node(i) + ":2380"),
+        list(layout.indexes(), i -> Layout.member(i) + "=https://" + layout.ipv4().node(i) + ":2380"),
         list(families, Addresses::pods), list(families, Addresses::services), list(families, Addresses::balancers),
         word(layout.file("pki")), word(layout.kubeconfig(index)),
         SWITCHES.stream().flatMap(each -> layout.settings().find(each).map(value -> " --" + each.key() + "=" + value)
@@ -54,9 +54,9 @@ final class Services {
   }
 
   static String agent(Layout layout, Host host, int index) {
-    var four = layout.four();
+    var ipv4 = layout.ipv4();
     var settings = layout.settings();
-    var mirror = layout.hasDockerRegistry() ? four.hub() + ":5000" : four.machine() + ":" + layout.registryPort();
+    var mirror = layout.hasDockerRegistry() ? ipv4.hub() + ":5000" : ipv4.machine() + ":" + layout.registryPort();
     return """
         #!/bin/sh
         until [ -s %1$s ]; do sleep 0.3; done
@@ -70,20 +70,20 @@ final class Services {
           --pod-manifest-path /etc/kubernetes/manifests --shutdown-grace-period 20s \\
           --eviction-hard 'memory.available<100Mi,nodefs.available<1Gi,imagefs.available<1Gi,pid.available<5%%'
         """.formatted(word(layout.file("join")), word(layout.file("registry.key")),
-        four.machine() + ":" + layout.proxyPort(), String.join(",", four.nodes(), four.pods(), four.services()),
+        ipv4.machine() + ":" + layout.proxyPort(), String.join(",", ipv4.nodes(), ipv4.pods(), ipv4.services()),
         word(host.product().program()), list(layout.families(host.network().hasIpv6()), each -> each.node(index)),
         settings.get(Setting.PROXY_MODE) + (settings.is(Setting.CLASSIC_NAMES) ? " --classic-names" : ""), mirror,
-        word(ociRuntime(layout, host, index)), four.services().replaceFirst("0/.*", "10"));
+        word(ociRuntime(layout, host, index)), ipv4.services().replaceFirst("0/.*", "10"));
   }
 
-  /** By default crun, which is faster, or runc where crun is not installed. */
+  /** Returns a node's OCI runtime. The default is crun, which is faster, or runc if crun is not installed. */
   static String ociRuntime(Layout layout, Host host, int index) {
     var names = List.of(layout.settings().find(Setting.OCI_RUNTIME)
         .orElse(host.programs().contains("crun") ? "crun" : "runc").split(","));
     return names.get(index < names.size() ? index : 0);
   }
 
-  /** A member on the machine's loopback, without a node around it. */
+  /** Returns the command line of a bare member, which runs outside any node and listens on loopback. */
   static List<String> bareMember(Layout layout, Host host, int index, boolean peerTls) {
     Function<Integer, String> peer = i -> (peerTls ? "https" : "http") + "://127.0.0.1:" + layout.peerPort(i);
     return List.of(host.product().program(), "server", "--name", Layout.member(index),
@@ -97,7 +97,7 @@ final class Services {
         removedVersions(layout));
   }
 
-  /** They use another member when theirs is gone. */
+  /** Returns the command line of the hollow nodes, which get all kubeconfigs so that they can fail over. */
   static List<String> hollow(Layout layout, Host host) {
     return List.of(host.product().program(), "hollow", "--nodes", layout.settings().get(Setting.HOLLOW),
         "--kubeconfig", list(layout.indexes(), i -> layout.kubeconfig(i).toString()));

@@ -32,7 +32,7 @@ public enum Setting {
   EGRESS("false", "", matches("true|false"), "true or false"),
   DNS("", "", Setting::isAddressList, "IPv4 addresses other than loopback, separated by commas"),
   HOLLOW("0", "", matches("0|[1-9]\\d{0,5}"), "a number of nodes, such as 100"),
-  /** False if the members run without nodes around them. Follows from {@link #HOLLOW}. */
+  /** False for bare members, which run outside any node. Derived from {@link #HOLLOW}. */
   CONTAINERS("true", "", matches("true|false"), "true or false"),
   /** The file that gets the context; empty for the user's usual one. */
   KUBECONFIG("", "", matches("none|/.*"), "a file"),
@@ -41,14 +41,14 @@ public enum Setting {
 
   private static final String OCTET = "(25[0-5]|2[0-4]\\d|1\\d\\d|[1-9]?\\d)";
 
-  private final String usual;
+  private final String defaultValue;
   private final String variable;
   @SuppressWarnings("ImmutableEnumChecker") // all of them are stateless
   private final Predicate<String> isValid;
   private final String expected;
 
-  Setting(String usual, String variable, Predicate<String> isValid, String expected) {
-    this.usual = usual;
+  Setting(String defaultValue, String variable, Predicate<String> isValid, String expected) {
+    this.defaultValue = defaultValue;
     this.variable = variable;
     this.isValid = isValid;
     this.expected = expected;
@@ -64,11 +64,11 @@ public enum Setting {
     return variable.isEmpty() ? Optional.empty() : Optional.of(variable);
   }
 
-  String usual() {
-    return usual;
+  String defaultValue() {
+    return defaultValue;
   }
 
-  /** What a valid value looks like, if this one is not valid. An empty value stands for the default. */
+  /** Describes the valid values if this value is invalid. An empty value stands for the default. */
   public Optional<String> problem(String value) {
     return value.isEmpty() || isValid.test(value) ? Optional.empty() : Optional.of(expected);
   }

@@ -11,14 +11,14 @@ import java.util.stream.Collectors;
 /**
  * The settings of a local cluster.
  *
- * @param values those that differ from their default
+ * @param values the settings that differ from their defaults
  */
 public record Settings(Map<Setting, String> values) {
   public static final Settings DEFAULT = new Settings(Map.of());
 
   public Settings {
     values = values.entrySet().stream()
-        .filter(entry -> !entry.getValue().isEmpty() && !entry.getValue().equals(entry.getKey().usual()))
+        .filter(entry -> !entry.getValue().isEmpty() && !entry.getValue().equals(entry.getKey().defaultValue()))
         .collect(Collectors.toUnmodifiableMap(Map.Entry::getKey, Map.Entry::getValue));
   }
 
@@ -51,10 +51,10 @@ public record Settings(Map<Setting, String> values) {
   }
 
   public String get(Setting setting) {
-    return values.getOrDefault(setting, setting.usual());
+    return values.getOrDefault(setting, setting.defaultValue());
   }
 
-  /** Empty for the default. */
+  /** Returns the value, or empty if the setting has its default. */
   public Optional<String> find(Setting setting) {
     return Optional.ofNullable(values.get(setting));
   }

@@ -9,13 +9,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sends one message in pieces. They are created on a reader thread, one at a time, and only while few of them wait to
- * be sent. The event loop owns all state; a reader gets the message and a buffer, and posts both back.
+ * Sends one large message in chunks. A reader thread produces one chunk at a time, and only while few are unsent. The
+ * event loop owns all state; it lends the message and a buffer to the reader, which posts them back.
  */
 final class ChunkPump {
   private static final Logger LOG = LoggerFactory.getLogger(ChunkPump.class);
 
-  /** Notifies the writer. */
   interface Listener {
     void wrote(boolean written, long bytes);
 
@@ -32,7 +31,7 @@ final class ChunkPump {
   private long missing;
   private long inFlight;
   private boolean prefixed;
-  private boolean making;
+  private boolean producing;
   private boolean over;
 
   ChunkPump(Stream stream, Executor readers, WireMessage.Chunked message, Listener listener) {
@@ -45,7 +44,8 @@ final class ChunkPump {
 
   /** Creates the next piece if the client can receive more. */
   void fill() {
-    if (making || over || inFlight >= GrpcLimits.CHUNKS_IN_FLIGHT_BYTES_MAX || (inFlight > 0 && stream.isCrowded())) {
+    if (producing || over || inFlight >= GrpcLimits.CHUNKS_IN_FLIGHT_BYTES_MAX
+        || (inFlight > 0 && stream.isCrowded())) {
       return;
     }
     ByteBuf piece;
@@ -55,7 +55,7 @@ final class ChunkPump {
       fail(ofDirectMemory);
       return;
     }
-    making = true;
+    producing = true;
     if (!prefixed) {
       prefixed = true;
       piece.writeByte(0).writeInt((int) missing);
@@ -64,26 +64,26 @@ final class ChunkPump {
     execute(piece);
   }
 
-  /** The client is gone. */
+  /** Stops sending and closes the message. */
   void abandon() {
     if (!over) {
       over = true;
-      closeWhenMade();
+      closeUnlessProducing();
     }
   }
 
   private void execute(ByteBuf piece) {
     try {
-      readers.execute(() -> make(piece));
+      readers.execute(() -> produce(piece));
     } catch (RejectedExecutionException closing) {
-      making = false;
+      producing = false;
       piece.release();
       fail(closing);
     }
   }
 
-  /** On a reader thread. */
-  private void make(ByteBuf piece) {
+  /** Fills a chunk. Runs on a reader thread. */
+  private void produce(ByteBuf piece) {
     Throwable broken = null;
     try {
       message.writeNext(piece);
@@ -92,19 +92,19 @@ final class ChunkPump {
     }
     @Nullable Throwable why = broken;
     try {
-      stream.loop().execute(() -> made(piece, why));
+      stream.loop().execute(() -> produced(piece, why));
     } catch (RejectedExecutionException _) { // the loop has stopped, and will not touch the message again
       piece.release();
       closeNow(message);
     }
   }
 
-  private void made(ByteBuf piece, @Nullable Throwable why) {
-    making = false;
+  private void produced(ByteBuf piece, @Nullable Throwable why) {
+    producing = false;
     int bytes = piece.readableBytes();
     if (over) {
       piece.release();
-      closeWhenMade();
+      closeUnlessProducing();
     } else if (why != null) {
       piece.release();
       fail(why);
@@ -130,24 +130,24 @@ final class ChunkPump {
       fill();
     } else if (!over) {
       over = true;
-      closeWhenMade();
+      closeUnlessProducing();
       listener.done();
     }
   }
 
   private void fail(Throwable why) {
     over = true;
-    closeWhenMade();
+    closeUnlessProducing();
     listener.failed(why);
   }
 
-  private void closeWhenMade() {
-    if (!making) {
+  private void closeUnlessProducing() {
+    if (!producing) {
       close(message, readers);
     }
   }
 
-  /** Closing may block on disk, so a reader thread does it, unless they have stopped. */
+  /** Closing may block on disk, so a reader thread does it, unless the executor has shut down. */
   static void close(WireMessage.Chunked message, Executor readers) {
     try {
       readers.execute(() -> closeNow(message));

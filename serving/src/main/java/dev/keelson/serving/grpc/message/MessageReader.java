@@ -10,10 +10,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Splits incoming bytes into messages, and delivers as many as were requested. While none is requested, the flow
- * control window is not renewed, so a client cannot send more than that ahead. Event loop only.
+ * control window is not renewed, so a client cannot send more than that ahead. Only the connection's event loop uses
+ * it.
  */
 public final class MessageReader {
-  /** Takes one message: the bytes between prefixes, and whether they are compressed. Lent for the call. */
+  /** Receives each message without its prefix. The buffer is valid only during the call. */
   public interface Sink {
     void message(ByteBuf bytes, boolean compressed);
   }
@@ -29,7 +30,7 @@ public final class MessageReader {
   private final Pace pace = new Pace();
   private int wanted;
   private boolean opened;
-  private boolean cutting;
+  private boolean parsing;
   private boolean stopped;
 
   public MessageReader(Stream stream, MessageReservation reservation, int messageBytesMax, Sink sink) {
@@ -39,7 +40,7 @@ public final class MessageReader {
     this.sink = sink;
   }
 
-  /** Counts the call, until its first message is here, and a large head until its end. */
+  /** Charges the call to the connection's budget until its first message arrives, and large headers until it ends. */
   public void open(Http2Headers headers) {
     pace.begin(stream.nanos());
     head = HeadSize.of(headers);
@@ -52,73 +53,74 @@ public final class MessageReader {
   }
 
   /**
-   * Ends a call whose client does not finish what it has started to send.
+   * Fails a call whose client is too slow to finish a message.
    *
-   * @param silent whether the call may not wait for its first message either
-   * @param scarce whether memory is too short for slow clients
+   * @param silent whether a call that has not begun its first message fails too
+   * @param scarce whether the server is short of memory
    */
-  public void hurry(long beforeNanos, boolean silent, boolean scarce) {
+  public void failIfStalled(long beforeNanos, boolean silent, boolean scarce) {
     boolean begun = held != null || (silent && !opened);
-    if (begun && hungry() && !stopped && pace.isLate(stream.nanos(), beforeNanos, scarce || reservation.isWanted())) {
+    if (begun && awaitsData() && !stopped
+        && pace.isLate(stream.nanos(), beforeNanos, scarce || reservation.isWanted())) {
       throw Status.CANCELLED.withDescription("grpc: the request did not arrive in time").asRuntimeException();
     }
   }
 
-  /** The application wants that many more. */
+  /** Requests this many more messages. */
   public void want(int more) {
     if (wanted == 0 && opened) {
       pace.begin(stream.nanos());
     }
     wanted = (int) Math.min(Integer.MAX_VALUE, (long) wanted + more);
-    cutHeld();
+    parseHeld();
   }
 
-  /** There is memory for the message that has waited. */
+  /** Continues with the message that has waited for memory. */
   public void resume() {
     pace.begin(stream.nanos());
-    cutHeld();
+    parseHeld();
   }
 
-  private void cutHeld() {
-    if (!cutting && held != null) {
-      cutHeld(held);
-      settle();
+  private void parseHeld() {
+    if (!parsing && held != null) {
+      parseHeld(held);
+      renewWindow();
     }
   }
 
   /** Throws a status when a message is not acceptable. */
   public void received(ByteBuf piece) {
     heldBack += piece.readableBytes();
-    pace.came(piece.readableBytes());
+    pace.received(piece.readableBytes());
     if (stopped) {
-      settle();
+      renewWindow();
       return;
     }
     if (held == null) {
-      cut(piece);
+      parse(piece);
     }
     if (piece.isReadable() && !stopped) {
       hold(piece);
     }
-    settle();
+    renewWindow();
   }
 
   /** Whether there are messages, or parts of one, that have not been delivered. */
   public boolean holds() {
-    return held != null || cutting;
+    return held != null || parsing;
   }
 
   /** Whether the application waits for the client to send the rest of a message. */
-  public boolean hungry() {
-    return wanted > 0 && !cutting && !reservation.isWaiting();
+  public boolean awaitsData() {
+    return wanted > 0 && !parsing && !reservation.isWaiting();
   }
 
-  /** Nothing more is wanted, ever. */
+  /** Discards all further messages, and releases the memory. */
   public void stop() {
     stopped = true;
     opened = true;
     reservation.release();
-    if (!cutting) {
+    if (!parsing) {
       release();
       var _ = count();
     }
@@ -130,7 +132,7 @@ public final class MessageReader {
       held.writeBytes(piece);
     } else {
       held.writeBytes(piece);
-      cutHeld(held);
+      parseHeld(held);
     }
     if (!count()) {
       throw Status.RESOURCE_EXHAUSTED
@@ -139,8 +141,8 @@ public final class MessageReader {
     }
   }
 
-  private void cutHeld(ByteBuf bytes) {
-    cut(bytes);
+  private void parseHeld(ByteBuf bytes) {
+    parse(bytes);
     if (!bytes.isReadable() || stopped) {
       release();
     } else {
@@ -148,8 +150,8 @@ public final class MessageReader {
     }
   }
 
-  private void cut(ByteBuf bytes) {
-    cutting = true;
+  private void parse(ByteBuf bytes) {
+    parsing = true;
     try {
       while (wanted > 0 && !stopped && bytes.readableBytes() >= GrpcLimits.PREFIX_BYTES) {
         long size = bytes.getUnsignedInt(bytes.readerIndex() + 1);
@@ -166,7 +168,7 @@ public final class MessageReader {
         reservation.delivered();
       }
     } finally {
-      cutting = false;
+      parsing = false;
     }
   }
 
@@ -190,7 +192,7 @@ public final class MessageReader {
    * Renews the flow control window: for all received bytes while a message is incomplete and requested, otherwise for
    * delivered ones.
    */
-  private void settle() {
+  private void renewWindow() {
     int keep = wanted > 0 || held == null ? 0 : held.readableBytes();
     int back = heldBack - keep;
     if (back > 0) {
@@ -200,7 +202,7 @@ public final class MessageReader {
     var _ = count();
   }
 
-  /** Brings the connection's budget up to what is held here; false when that is too much. */
+  /** Updates the connection's budget with the bytes held here. Returns false if they exceed it. */
   private boolean count() {
     long headBytes = stopped ? 0 : opened ? head.served() : head.waiting();
     long now = (held == null ? 0 : Math.max(0, held.readableBytes() - reservation.coveredBytes())) + headBytes;

@@ -13,14 +13,15 @@ import org.jspecify.annotations.Nullable;
 /**
  * Closes the connection of a client that starts a request and does not finish it in time. It is the first handler of
  * the pipeline. The timer starts when the bytes of a read do not complete a request, and {@link #arrived} stops it, so
- * a request that arrives as a whole, as most do, needs no timer. Idle clients are not affected.
+ * a request that arrives as a whole, as most do, needs no timer. Idle clients are not affected. Only the connection's
+ * event loop uses it.
  */
 public final class ArrivalTimer extends ChannelInboundHandlerAdapter {
   private final long nanosMax;
   private final RequestBudget budget;
   private final Pace pace = new Pace();
   private boolean begun;
-  private @Nullable Future<?> alarm;
+  private @Nullable Future<?> timer;
 
   public ArrivalTimer(Duration arrivalMax, RequestBudget budget) {
     this.nanosMax = arrivalMax.toNanos();
@@ -30,7 +31,7 @@ public final class ArrivalTimer extends ChannelInboundHandlerAdapter {
   @Override
   public void channelRead(ChannelHandlerContext context, Object message) {
     begun = true;
-    pace.came(((ByteBuf) message).readableBytes());
+    pace.received(((ByteBuf) message).readableBytes());
     context.fireChannelRead(message);
   }
 
@@ -53,24 +54,24 @@ public final class ArrivalTimer extends ChannelInboundHandlerAdapter {
     context.fireChannelInactive();
   }
 
-  /** For what was read before, and is looked at only now. */
+  /** Starts the timer unless it is running. Callers use it for bytes that were read earlier and are parsed only now. */
   public void start(ChannelHandlerContext context) {
-    if (alarm == null) {
+    if (timer == null) {
       pace.begin(now(context));
-      wait(context);
+      schedule(context);
     }
   }
 
-  private void wait(ChannelHandlerContext context) {
-    alarm = context.executor().schedule(() -> ring(context), nanosMax, TimeUnit.NANOSECONDS);
+  private void schedule(ChannelHandlerContext context) {
+    timer = context.executor().schedule(() -> check(context), nanosMax, TimeUnit.NANOSECONDS);
   }
 
-  private void ring(ChannelHandlerContext context) {
+  private void check(ChannelHandlerContext context) {
     long now = now(context);
     if (pace.isLate(now, now, budget.isScarce())) {
       var _ = context.close();
     } else {
-      wait(context);
+      schedule(context);
     }
   }
 
@@ -78,12 +79,12 @@ public final class ArrivalTimer extends ChannelInboundHandlerAdapter {
     return context.executor().ticker().nanoTime();
   }
 
-  /** What had begun is complete. */
+  /** Stops the timer, because no request is incomplete. */
   public void arrived() {
     begun = false;
-    if (alarm != null) {
-      alarm.cancel(false);
-      alarm = null;
+    if (timer != null) {
+      timer.cancel(false);
+      timer = null;
     }
   }
 }

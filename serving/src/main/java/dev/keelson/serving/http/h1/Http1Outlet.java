@@ -17,14 +17,14 @@ record Http1Outlet(ChannelHandlerContext context, RequestHead request, Runnable 
   private static final byte[] LAST_CHUNK = "0\r\n\r\n".getBytes(StandardCharsets.US_ASCII);
 
   static boolean isChunked(RequestHead request) {
-    return !request.old() && !request.isHead();
+    return !request.isHttp10() && !request.isHead();
   }
 
   @Override
   public ChannelFuture write(byte[] piece) {
     // An empty chunk would be the last one.
     return context.writeAndFlush(
-        request.isHead() || piece.length == 0 ? Unpooled.EMPTY_BUFFER : request.old()
+        request.isHead() || piece.length == 0 ? Unpooled.EMPTY_BUFFER : request.isHttp10()
             ? Unpooled.wrappedBuffer(piece) : chunk(piece));
   }
 
@@ -41,7 +41,7 @@ record Http1Outlet(ChannelHandlerContext context, RequestHead request, Runnable 
     var _ = context.close();
   }
 
-  /** A chunk, and the end. */
+  /** Encodes a whole body as one chunk and the terminating chunk. */
   static ByteBuf onlyChunk(byte[] piece) {
     return Unpooled.wrappedBuffer(chunk(piece), Unpooled.wrappedBuffer(LAST_CHUNK));
   }

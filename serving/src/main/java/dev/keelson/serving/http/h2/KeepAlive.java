@@ -6,7 +6,7 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Pings an idle client, and closes the connection if it does not respond. */
+/** Pings an idle client, and closes the connection if it does not respond. Only its event loop uses it. */
 final class KeepAlive {
   private final ChannelHandlerContext context;
   private final Runnable ping;
@@ -27,7 +27,7 @@ final class KeepAlive {
   void start() {
     received();
     if (intervalNanos > 0 && timeoutNanos > 0) {
-      look(intervalNanos);
+      checkAfter(intervalNanos);
     }
   }
 
@@ -37,13 +37,12 @@ final class KeepAlive {
     }
   }
 
-  /** Anything at all came in. */
   void received() {
     receivedNanos = now();
     waiting = false;
   }
 
-  private void look(long inNanos) {
+  private void checkAfter(long inNanos) {
     next = context.executor().schedule(this::check, inNanos, TimeUnit.NANOSECONDS);
   }
 
@@ -54,12 +53,12 @@ final class KeepAlive {
     }
     long silentNanos = now() - receivedNanos;
     if (silentNanos < intervalNanos) {
-      look(intervalNanos - silentNanos);
+      checkAfter(intervalNanos - silentNanos);
       return;
     }
     waiting = true;
     ping.run();
-    look(timeoutNanos);
+    checkAfter(timeoutNanos);
   }
 
   private long now() {

@@ -11,7 +11,9 @@ final class HeadReader {
   private final int end;
   private int at;
 
-  /** @param end behind the empty line */
+  /**
+   * @param end the offset after the empty line that ends the head
+   */
   HeadReader(byte[] bytes, int from, int end) {
     this.bytes = bytes;
     this.at = from;
@@ -29,16 +31,16 @@ final class HeadReader {
     if (target - method > RequestHead.TARGET_BYTES_MAX) {
       throw BadRequest.headTooLong();
     }
-    boolean old = isOld(target + 1, lineEnd);
+    boolean isHttp10 = parseIsHttp10(target + 1, lineEnd);
     var fields = fields();
     int hosts = fields.count("host");
-    if (hosts > 1 || (hosts == 0 && !old)) { // RFC 9112, section 3.2
+    if (hosts > 1 || (hosts == 0 && !isHttp10)) { // RFC 9112, section 3.2
       throw hosts > 1 ? BadRequest.malformed() : BadRequest.malformed("missing required Host header");
     }
-    return new RequestHead(Latin1.text(bytes, line, method), Latin1.text(bytes, method + 1, target), old, fields);
+    return new RequestHead(Latin1.text(bytes, line, method), Latin1.text(bytes, method + 1, target), isHttp10, fields);
   }
 
-  private boolean isOld(int from, int to) throws BadRequest {
+  private boolean parseIsHttp10(int from, int to) throws BadRequest {
     if (to - from != VERSION.length() + 1 || bytes[to - 1] < '0' || bytes[to - 1] > '9') {
       throw BadRequest.malformed();
     }
@@ -48,7 +50,7 @@ final class HeadReader {
     return bytes[to - 1] == '0';
   }
 
-  /** Lines that go on in the next (obsolete line folding) are refused, as RFC 9112 lets a server do. */
+  /** Parses the headers. Rejects obsolete line folding, as RFC 9112 allows. */
   private Fields fields() throws BadRequest {
     var places = new int[4 * FIELDS_USUAL];
     int used = 0;
@@ -82,7 +84,7 @@ final class HeadReader {
     return new Fields(bytes, places, used);
   }
 
-  /** Of the line that begins here, without what ends it; the next one begins here then. */
+  /** Returns the end of the current line without its terminator, and advances to the next line. */
   private int endOfLine() {
     int from = at;
     int lineFeed = find((byte) '\n', from, end);
@@ -90,7 +92,7 @@ final class HeadReader {
     return lineFeed > from && bytes[lineFeed - 1] == '\r' ? lineFeed - 1 : lineFeed;
   }
 
-  /** {@code to} when it is not there. */
+  /** Returns the offset of a byte, or {@code to} if it is not found. */
   private int find(byte octet, int from, int to) {
     int place = from;
     while (place < to && bytes[place] != octet) {
