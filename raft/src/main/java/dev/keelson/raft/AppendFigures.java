@@ -5,16 +5,16 @@ import java.util.Map;
 /**
  * Counts requests between members that append entries to the log. Heartbeats are not counted.
  *
- * @param followers of this member while it leads or led, by id
+ * @param followers the followers from this member's terms as the leader, by id
  */
 public record AppendFigures(Flow sent, Flow received, Map<Long, Follower> followers) {
-  /** How many since the start, and how fast of late. */
+  /** The number of requests since the start, and the recent rates. */
   public record Flow(long count, double requestsPerSecond, double bytesPerSecond) {}
 
   /**
-   * How long a follower took to answer; all times are 0 until the first answer.
+   * A follower's response times, which are all 0 until its first response.
    *
-   * @param failed requests whose answer was a no, or did not come
+   * @param failed requests that were rejected or got no response
    */
   public record Follower(
       long succeeded,

@@ -3,20 +3,20 @@ package dev.keelson.raft;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * Is called when replication cannot continue: the log cannot be written, or an entry cannot be applied. The process
- * must stop.
+ * Handles a fault after which replication cannot continue: the log cannot be written, or an entry cannot be applied.
+ * The process must stop.
  */
 @FunctionalInterface
 public interface FaultHandler {
   /** Called from any thread; must not block. This member takes no further part. */
   void fault(String what, Throwable cause);
 
-  /** The table of messages in docs/store/recovery.md has this text. */
+  /** Reports a failed write. The table of messages in docs/store/recovery.md quotes this text. */
   default void logUnwritable(Throwable cause) {
     fault("the log cannot be written", cause);
   }
 
-  /** The first fault says what happened; those that follow from it would only hide it. */
+  /** Returns a handler that reports only the first fault, because its consequences would hide the cause. */
   default FaultHandler once() {
     AtomicBoolean reported = new AtomicBoolean();
     return (what, cause) -> {

@@ -3,7 +3,7 @@ package dev.keelson.raft;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Answers questions from other members that only the leader can answer, such as remaining lease times. Runs on the
+ * Handles queries from other members that only the leader can answer, such as remaining lease times. Runs on the
  * leader; must not block.
  */
 @FunctionalInterface

@@ -1,8 +1,6 @@
 package dev.keelson.raft;
 
-/**
- * Is called when this member becomes the leader and when it stops being the leader. Called in order; must not block.
- */
+/** Receives changes of leadership. The replica's loop calls it, so it must not block. */
 public interface LeadershipListener {
   /** This member leads and has applied everything of earlier terms. */
   void elected(long term);
@@ -10,9 +8,9 @@ public interface LeadershipListener {
   /** This member no longer leads. */
   void leadershipLost();
 
-  /** Another (or no) leader is known now: {@code leaderId} 0 = none. */
+  /** The known leader has changed; {@code leaderId} is 0 if there is none. */
   default void leaderChanged(long leaderId) {}
 
-  /** The cluster has removed this member for good, and can do without it now: its process is to end. */
+  /** The cluster has removed this member permanently, and no longer needs it. The process should exit. */
   default void expelled() {}
 }

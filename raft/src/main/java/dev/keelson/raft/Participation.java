@@ -2,12 +2,12 @@ package dev.keelson.raft;
 
 /** Whether a member takes part in replication, which depends on its disk space and on that of the others. */
 public enum Participation {
-  /** It has room, or does not know yet whether it is needed. */
+  /** It has enough disk space, or does not know yet whether it is needed. */
   NORMAL,
   /** It is short of space and the others can do without it, but it still leads or has something to write. */
   LEAVING,
   /** It takes no entries, does not vote and serves nothing, as if it were cut off. */
   ASIDE,
-  /** The members that have room are no majority without it. */
+  /** It is short of space, but the members with enough space have no majority without it. */
   NEEDED
 }

@@ -6,6 +6,6 @@ import dev.keelson.base.meter.Histogram;
  * Traffic between this member and another one since the start, without checkpoints.
  *
  * @param sendFailures requests of this member that the other one did not answer
- * @param roundTrips how long the other member took to answer a question that costs it nothing
+ * @param roundTrips how long the other member took to respond to a ping
  */
 public record PeerFigures(long sentBytes, long receivedBytes, long sendFailures, Histogram roundTrips) {}

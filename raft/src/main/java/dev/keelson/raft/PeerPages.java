@@ -7,16 +7,16 @@ import java.util.concurrent.CompletableFuture;
 /** Answers HTTP requests on the peer port from clients that are not members. */
 @FunctionalInterface
 public interface PeerPages {
-  /** Nothing anywhere, as Go's library says it. */
+  /** Responds to every request with the 404 of Go's HTTP library. */
   PeerPages NONE = (_, _) -> CompletableFuture.completedFuture(Page.NOT_FOUND);
 
   /** Called on the replica's loop; must not block. */
   CompletableFuture<Page> page(String method, String path);
 
   /**
-   * An answer.
+   * An HTTP response.
    *
-   * @param status with its reason, such as {@code 200 OK}
+   * @param status the code and reason, such as {@code 200 OK}
    */
   record Page(String status, Map<String, String> headers, Bytes body) {
     private static final Map<String, String> PLAIN =

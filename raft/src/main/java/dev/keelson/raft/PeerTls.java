@@ -6,10 +6,10 @@ import org.jspecify.annotations.Nullable;
 
 /** Provides TLS for connections between members. Called on the replica's loop; must not block for long. */
 public interface PeerTls {
-  /** For clients of this member. */
+  /** Creates the engine for an incoming connection. */
   SSLEngine visitor();
 
-  /** For a connection to another member, at an address as its URL has it. */
+  /** Creates the engine for an outgoing connection to the host and port of a member's URL. */
   SSLEngine caller(String host, int port);
 
   /** A connection to this member has failed, possibly because of TLS. */

@@ -5,6 +5,6 @@ package dev.keelson.raft;
  *
  * @param leaderId member id, 0 when none is known
  * @param leads whether this member is the leader and may act as one
- * @param commitIndex as far as known here
+ * @param commitIndex the highest index that this member knows to be committed
  */
 public record RaftStatus(long term, long leaderId, boolean leads, long commitIndex, long appliedIndex) {}

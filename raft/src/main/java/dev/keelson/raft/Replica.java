@@ -13,14 +13,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /**
- * This member's participation in the replicated log.
+ * This member's copy of the replicated log. Thread-safe; the getters are cheap.
  *
  * <p>Futures complete exceptionally with a {@link ReplicationException} only. They complete on a thread of this module:
- * what is chained to them must be short and must not block.
+ * dependent actions must be short and must not block.
  */
 public interface Replica extends AutoCloseable {
   /**
-   * Replicates a command. Completes after this member itself has applied it. Follower or leader makes no difference.
+   * Replicates a command. Completes after this member itself has applied it. Works on any member.
    *
    * <p>Retries by itself as long as it is certain that the command was not and will not be applied; after
    * {@code timeout} the outcome is unknown.
@@ -29,12 +29,12 @@ public interface Replica extends AutoCloseable {
     return propose(command, timeout, Duration.ZERO);
   }
 
-  /** The same, but after {@code timeout} it waits for up to {@code grace}, unless no leader was known for as long. */
+  /** Extends {@code timeout} by up to {@code grace}, unless no leader was known for a whole {@code timeout}. */
   CompletableFuture<Reply> propose(Command command, Duration timeout, Duration grace);
 
   /**
-   * As {@link #propose}, for commands that only the leader of one term may decide: in any other term the command is not
-   * applied, and fails.
+   * Proposes a command that only the leader of one term may decide. In any other term the command is not applied, and
+   * fails.
    *
    * @param term as passed to {@link LeadershipListener#elected}
    */
@@ -48,48 +48,42 @@ public interface Replica extends AutoCloseable {
     return readBarrier(timeout, Duration.ZERO);
   }
 
-  /** The same, but after {@code timeout} it waits for up to {@code grace}, unless no leader was known for as long. */
+  /** Extends {@code timeout} by up to {@code grace}, unless no leader was known for a whole {@code timeout}. */
   CompletableFuture<Void> readBarrier(Duration timeout, Duration grace);
 
   /**
-   * Brings a question to the leader's {@link LeaderQueries}, also when this member leads. The leader has proved its
-   * leadership to a majority after the question arrived and before it answers.
+   * Sends a query to the leader's {@link LeaderQueries}, even if this member leads. A majority confirms the leadership
+   * after the query arrives and before the leader responds.
    */
   CompletableFuture<byte[]> askLeader(byte[] question, Duration timeout);
 
   /**
    * Whether the state has everything that this member may have applied or acknowledged before it started. False after a
-   * crash that left entries in the log of which it is unknown whether they are committed, until a leader tells. Cheap.
+   * crash that left entries in the log of which it is unknown whether they are committed, until a leader resolves them.
    */
   boolean isRecovered();
 
-  /** What this member knows about the cluster right now. Cheap. */
   RaftStatus status();
 
-  /** What has happened since the start. Cheap. */
   ReplicaFigures figures();
 
-  /** The entries that were sent to other members and received from them. Cheap. */
   AppendFigures appends();
 
-  /** The traffic with each other member, by id. Cheap. */
+  /** Returns the traffic with each other member, by id. */
   Map<Long, PeerFigures> peers();
 
   /**
    * Sets the members of the cluster as this member has applied them: after the start, and after every change. The
    * leader changes Raft's configuration accordingly; a new member is added once it runs.
    *
-   * @param removed ids of members that were removed for good
+   * @param removed ids of members that were removed permanently
    */
   void members(List<Member> members, Set<Long> removed);
 
-  /**
-   * The last index that another member has in its log; empty unless this one leads and has received a response from it.
-   * Cheap.
-   */
+  /** Returns the last index in another member's log; empty unless this member leads and has had a response from it. */
   OptionalLong matchIndex(long memberId);
 
-  /** How long the connection to another member has existed; empty if there is none. Cheap. */
+  /** Returns the age of the connection to another member; empty if there is none. */
   Optional<Duration> connectedFor(long memberId);
 
   /**
@@ -98,29 +92,25 @@ public interface Replica extends AutoCloseable {
    */
   void onLostMembers(Consumer<Map<Long, MemberLoss>> listener);
 
-  /**
-   * Completes when Raft's configuration, which follows the list of members, gives that member a vote; or after the
-   * timeout, also normally.
-   */
+  /** Completes when Raft's configuration gives the member a vote. Also completes normally at the timeout. */
   CompletableFuture<Void> awaitVoter(long memberId, Duration timeout);
 
-  /** Hands leadership to another voter; completes when it leads. Only the leader can. */
+  /** Hands leadership to another voter; completes when it leads. Fails unless this member leads. */
   CompletableFuture<Void> transferLeadership(long memberId, Duration timeout);
 
-  /** From now on, this member hands leadership on whenever it gets it and another voter can take it. */
+  /** From now on, this member transfers leadership whenever it is elected and another voter can take it. */
   void avoidLeadership();
 
   /**
-   * While its disk is short of space, this member steps aside if the others are a majority with room.
+   * Reports the disk's state. A member short of space steps aside if a majority of others has enough.
    *
-   * @param stays keeps it from stepping aside while it still has to write, for example to disarm its alarm
+   * @param stays true while this member must not step aside because it has to write, for example to disarm its alarm
    */
   void reportDisk(boolean isShort, boolean stays);
 
-  /** Cheap. */
   Participation participation();
 
-  /** If so, the state is outdated, and proposals and reads fail at once for lack of a leader. Cheap. */
+  /** Whether this member has stepped aside. Its state is then outdated, and proposals and reads fail at once. */
   default boolean isAside() {
     return participation() == Participation.ASIDE;
   }

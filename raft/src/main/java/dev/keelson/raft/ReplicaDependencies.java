@@ -7,9 +7,9 @@ import java.util.Optional;
  * The objects that a replica works with.
  *
  * @param applier receives committed entries; the replica is its only caller
- * @param queries answers questions while this member leads
- * @param pages shown on the peer port
- * @param tls of the peer port, and for connections to members whose URLs begin with https
+ * @param queries handles queries while this member leads
+ * @param pages the HTTP pages of the peer port
+ * @param tls TLS for the peer port, and for connections to members whose URLs begin with https
  */
 public record ReplicaDependencies(Applier applier, LeaderQueries queries, LeadershipListener listener,
     FaultHandler faults, PeerPages pages, Optional<PeerTls> tls) {

@@ -6,9 +6,9 @@ import dev.keelson.base.meter.Histogram;
  * Counters since the start, for metrics.
  *
  * @param proposalsFailed proposals of this member's clients that ended in a {@link ReplicationException}
- * @param proposalsPending of this member's clients, right now
+ * @param proposalsPending proposals of this member's clients that are in progress
  * @param leaderChanges how often another leader was seen
- * @param heartbeatsUnanswered heartbeats of a leader that had to be repeated, because too few answers came in time
+ * @param heartbeatsUnanswered heartbeats of a leader that had to be repeated, because too few responses arrived in time
  * @param walFsyncs flushes of the log to disk
  */
 public record ReplicaFigures(

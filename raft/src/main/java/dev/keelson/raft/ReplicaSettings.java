@@ -9,11 +9,11 @@ import java.util.List;
 /**
  * Settings of a replica.
  *
- * @param directory for the Raft log; created when missing
- * @param checkpoints for states that go to or come from other members, on the file system of this member's state
+ * @param directory the directory of the Raft log; created when missing
+ * @param checkpoints the directory for checkpoints in transfer, on the file system of this member's state
  * @param memberId this member, one of {@code members}
- * @param members as far as known, with their peer URLs; the voters of a new cluster. On a restart from data the log's
- *     own configuration wins
+ * @param members the known members, which are the voters of a new cluster. After a restart, the configuration in the
+ *     log takes precedence
  * @param listen where to accept peers, at least one: TCP addresses or unix sockets
  * @param snapshotEntries log entries between snapshots (etcd's {@code --snapshot-count})
  * @param requestBytesMax the largest command that this member proposes
@@ -32,13 +32,13 @@ public record ReplicaSettings(
     long snapshotEntries,
     int requestBytesMax,
     boolean fsync) {
-  /** The initial voters. */
+  /** How the member gets its initial configuration. */
   public enum Start {
-    /** The members: they begin a cluster. */
+    /** Bootstraps a new cluster with {@code members} as its voters. */
     FOUNDS,
     /** Joins a running cluster with an empty log; the leader provides the configuration. */
     JOINS,
-    /** This member, the only one of {@code members}, whatever its log says: the majority is lost for good. */
+    /** Becomes the only voter regardless of its log, because the majority is permanently lost. */
     ALONE
   }
 

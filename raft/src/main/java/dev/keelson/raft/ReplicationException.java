@@ -8,17 +8,17 @@ public final class ReplicationException extends RuntimeException {
   public enum Kind {
     /** No leader is known, and none appeared in time. Not applied. */
     NO_LEADER,
-    /** The leader changed while a read or a question was under way. */
+    /** The leader changed while a read or a query was in progress. */
     LEADER_CHANGED,
-    /** No answer in time. Outcome unknown. */
+    /** No response in time. Outcome unknown. */
     TIMED_OUT,
-    /** As TIMED_OUT, and the leader was lost within the last election timeouts. */
+    /** Timed out, and the leader was lost recently. */
     TIMED_OUT_LEADER_FAILURE,
-    /** As TIMED_OUT, and this member cannot reach the leader. */
+    /** Timed out, and this member cannot reach the leader. */
     TIMED_OUT_CONNECTION_LOST,
-    /** More is waiting than may wait. Not applied. */
+    /** The queue is full. Not applied. */
     TOO_MANY_REQUESTS,
-    /** Larger than a log entry may be. Not applied. */
+    /** The command exceeds the maximum size of a log entry. Not applied. */
     TOO_LARGE,
     /** Only the leader can do this. */
     NOT_LEADER,

@@ -4,11 +4,11 @@ import dev.keelson.base.meter.Histogram;
 import java.util.List;
 
 /**
- * How much time the writes of this member's clients have spent in each stage.
+ * The time that writes of this member's clients have spent in each stage.
  *
- * @param proposed from when a write was received until it was passed to the leader's log
- * @param committed from there until this member learned that a majority has it on disk
- * @param applied from there until it was applied here, and answered
+ * @param proposed the time from receiving a write to passing it to the leader's log
+ * @param committed the further time until this member learned that a majority has it on disk
+ * @param applied the further time until this member applied it and responded
  */
 public record WriteFigures(Histogram proposed, Histogram committed, Histogram applied) {
   private static final Histogram EMPTY = new Histogram(List.of(), List.of(0L), 0);

@@ -1,8 +1,8 @@
 /**
  * Replicates commands: they enter a Raft log and leave it in the same order on every member.
  *
- * <p>Enter at {@link dev.keelson.raft.Replica}. The only module that knows Apache Ratis. A loop owns its state, except
- * for what Ratis' threads own.
+ * <p>Start at {@link dev.keelson.raft.Replica}. This is the only module that uses Apache Ratis. One Netty event loop,
+ * "the replica's loop", owns most state. Ratis' own threads write the log and apply entries.
  *
  * <p>Knows: commands and their bytes. Must not know: RocksDB, etcd's gRPC services, HTTP, what a command means.
  */

@@ -13,8 +13,8 @@ import java.util.function.Consumer;
  * A lock on the state machine: either an entry is applied, or a checkpoint replaces the state. Ratis' applying thread
  * applies entries, and the worker "raft-keeper" flushes and installs.
  *
- * <p>It trusts neither side: an entry that does not follow the last one, or that the state does not have afterwards,
- * ends the member before it acknowledges anything more.
+ * <p>It also checks that entries are consecutive, and that the state has each entry after applying it. A violation
+ * stops the member before it acknowledges anything more.
  */
 public final class ApplierGate {
   private final Applier applier;
@@ -30,7 +30,7 @@ public final class ApplierGate {
     this.afterChange = afterChange;
   }
 
-  /** Empty when the state has this entry already. */
+  /** Applies an entry. Returns no replies if the state has it already. */
   synchronized List<Reply> apply(LogPosition at, List<Submission> submissions) {
     if (has(at)) {
       return List.of();
@@ -52,7 +52,7 @@ public final class ApplierGate {
   }
 
   /**
-   * False if the state is already as far or further.
+   * Replaces the state with a checkpoint. Returns false if the state has already reached {@code at}.
    *
    * @param afterInstall runs before any further entry is applied; must not block
    */
@@ -71,7 +71,7 @@ public final class ApplierGate {
     return applier.flush();
   }
 
-  /** Any thread, without waiting for the others. */
+  /** Thread-safe without the lock. */
   public LogPosition applied() {
     return applier.applied();
   }
@@ -80,7 +80,7 @@ public final class ApplierGate {
     return at.index() <= applier.applied().index();
   }
 
-  /** Terms may begin anew: earlier releases went on with an empty log when its disk was missing. */
+  /** Ignores the term, which can restart: earlier releases continued with an empty log when its disk was missing. */
   private void requireNext(LogPosition at) {
     long last = applier.applied().index();
     if (at.index() != last + 1) {

@@ -9,9 +9,9 @@ import dev.keelson.store.command.Submission;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Applies log entries and completes the proposals of this member's clients. Called by the applying thread. */
+/** Applies log entries and completes the proposals of this member's clients. Ratis' applying thread calls it. */
 public final class EntryApplier {
-  /** Used for proposals of other members. Ids start at a random number, so this one is as unlikely as any other. */
+  /** The id for other members' proposals. Real ids start at a random number, so a collision is unlikely. */
   private static final long NOT_OURS = 0;
 
   private final ApplierGate gate;
@@ -59,7 +59,7 @@ public final class EntryApplier {
     gate.apply(at, submissions);
   }
 
-  /** An entry that is not for the state machine. */
+  /** Skips an entry that is not for the state machine. */
   public void skip(LogPosition at) {
     gate.skip(at);
     advanced.advanced(at, 0);

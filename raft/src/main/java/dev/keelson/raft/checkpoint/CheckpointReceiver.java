@@ -15,9 +15,9 @@ import java.util.Set;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
-/** Receives a checkpoint into a directory, and verifies everything. */
+/** Receives a checkpoint into a directory, and verifies it. Only the worker "raft-keeper" uses it. */
 final class CheckpointReceiver {
-  /** What the name of a file ends with until all of it is there. */
+  /** The suffix of a file that is still being received. */
   static final String UNFINISHED = ".unfinished";
 
   private final Path directory;
@@ -33,7 +33,7 @@ final class CheckpointReceiver {
   /**
    * Reads a whole checkpoint; when it returns, the files are complete and on disk.
    *
-   * @param directory may have files from an earlier try; what the checkpoint lacks is removed
+   * @param directory may hold files from an earlier attempt; files that are not in the checkpoint are removed
    */
   static LogPosition receive(Iterator<byte[]> frames, Path directory, FreeSpace freeSpace) throws IOException {
     Files.createDirectories(directory);

@@ -17,9 +17,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Creates a checkpoint on the leader and sends it file by file, no faster than the receiver reads. One at a time,
- * because it takes disk and network bandwidth from everything else. Each transfer has its own thread; the public
- * methods are for any thread.
+ * Creates a checkpoint on the leader and sends it file by file, no faster than the receiver reads. Only one transfer
+ * runs at a time, because it takes disk and network bandwidth from everything else. Each transfer has its own thread;
+ * the public methods are thread-safe.
  */
 public final class CheckpointSender {
   private static final Logger LOG = LoggerFactory.getLogger(CheckpointSender.class);
@@ -35,7 +35,7 @@ public final class CheckpointSender {
     this.directory = staging.outgoing();
   }
 
-  /** Returns at once; {@code inventory} says what the receiver has already. */
+  /** Starts a transfer and returns at once. {@code inventory} lists the files that the receiver has already. */
   public void send(byte[] inventory, PartSink to) {
     if (!busy.compareAndSet(false, true)) {
       to.fail("another checkpoint is being sent");

@@ -10,13 +10,13 @@ import java.util.Arrays;
 
 /** The wire format of a checkpoint: a header, its files one after the other, an end. */
 sealed interface Frame {
-  /** First: the state is that after the entry at this position. */
+  /** The first frame, with the last entry that the state contains. */
   record Begin(LogPosition position) implements Frame {}
 
   /** A file begins; its path is relative, with slashes. */
   record File(String path) implements Frame {}
 
-  /** A file that the receiver has from an earlier try. */
+  /** A file that the receiver has from an earlier attempt. */
   record Known(String path) implements Frame {}
 
   /** The next bytes of the file. */
@@ -25,10 +25,10 @@ sealed interface Frame {
   /** The file is complete. */
   record FileEnd(int crc32c) implements Frame {}
 
-  /** Last: so many files were sent. */
+  /** The last frame, with the number of files. */
   record End(int files) implements Frame {}
 
-  /** The type in one byte, then the content. */
+  /** Encodes the type in one byte, followed by the content. */
   default byte[] toBytes() {
     return switch (this) {
       case Begin(LogPosition position) ->

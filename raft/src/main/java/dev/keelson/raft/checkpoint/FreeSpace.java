@@ -6,7 +6,7 @@ import java.nio.file.Path;
 
 /** Keeps an incoming checkpoint from filling the disk, because the log and other files need space too. */
 record FreeSpace(Disk disk, long reserveBytes) {
-  /** With less, a member takes no writes from clients either. */
+  /** The free space below which a member also refuses writes from clients. */
   static final long FREE_BYTES_MIN = 128L << 20;
 
   @FunctionalInterface

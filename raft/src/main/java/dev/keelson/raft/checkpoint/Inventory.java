@@ -17,7 +17,7 @@ import java.util.zip.CRC32C;
  * Files of an interrupted checkpoint transfer that arrived completely and need not be sent again. They are compared by
  * checksum, because each leader numbers its files by itself.
  *
- * @param checksums CRC-32C of each, by its path
+ * @param checksums the CRC-32C of each file, by path
  */
 record Inventory(Map<String, Integer> checksums) {
   private static final int BUFFER_BYTES = 256 << 10;
@@ -26,7 +26,7 @@ record Inventory(Map<String, Integer> checksums) {
     checksums = Map.copyOf(checksums);
   }
 
-  /** Removes what is not whole, and reads everything else. */
+  /** Removes unfinished files, and computes the checksums of the others. */
   static Inventory take(Path directory) throws IOException {
     Map<String, Integer> checksums = new TreeMap<>();
     if (Files.exists(directory)) {

@@ -26,23 +26,23 @@ import org.slf4j.LoggerFactory;
  *
  * <p>The log is purged only up to the flush before the last one, so that a member that was away briefly needs only
  * entries. Entries that a connected member still needs are kept too, within a limit, so the log still has what follows
- * a checkpoint after its transfer. If it does not, the next transfer has only the files that are new since, so each is
- * shorter than the one before.
+ * a checkpoint after its transfer. Otherwise another transfer follows, with only the new files, so each is shorter than
+ * the last.
  *
- * <p>The worker "raft-keeper" flushes, purges and installs, and owns {@code lastFlushed}. The public methods are for
- * any thread, unless they say otherwise.
+ * <p>The worker "raft-keeper" flushes, purges and installs, and owns {@code lastFlushed}. The public methods are
+ * thread-safe, unless they say otherwise.
  */
 public final class LogKeeper implements AutoCloseable {
   /**
-   * Log bytes between flushes. They are replayed after a crash and, once more as many, kept for slow members: at some
-   * hundred thousand commands a second that is well under a second each.
+   * The log bytes between flushes. A crash replays this much, and twice as much is kept for slow members. At several
+   * hundred thousand commands a second, each takes well under a second.
    */
   private static final long FLUSH_BYTES = 32L << 20;
 
   /** The maximum size of the log kept for lagging members. Beyond it, sending a checkpoint is faster. */
   static final long KEPT_BYTES_MAX = 1L << 30;
 
-  /** Ratis has some hundred bytes of heap for each entry of the log, however short. */
+  /** Ratis needs several hundred bytes of heap for each entry of the log, however short. */
   static final long KEPT_ENTRIES_MAX = 100_000;
 
   private static final Duration STOP_MAX = Duration.ofMillis(500);
@@ -62,18 +62,18 @@ public final class LogKeeper implements AutoCloseable {
   private volatile boolean usesReserve;
   private LogPosition lastFlushed;
 
-  /** The log, as far as this class touches it. */
+  /** The operations that this class needs from the Raft log. */
   public interface Log {
-    /** The state up to here is on disk. */
+    /** Records that the state is on disk up to this position. */
     void durableTo(LogPosition position);
 
-    /** Entries up to this index are no longer needed. */
+    /** Removes the entries up to this index. */
     void purge(long index);
 
-    /** The lowest index that a reachable member lacks; {@link Long#MAX_VALUE} if none lacks any. */
+    /** Returns the lowest index that a reachable member lacks; {@link Long#MAX_VALUE} if none lacks any. */
     long needed();
 
-    /** Whether the log is longer than that, or its disk is almost full. */
+    /** Whether the log exceeds {@code bytesMax}, or its disk is almost full. */
     boolean isBeyond(long bytesMax) throws IOException;
   }
 
@@ -89,7 +89,7 @@ public final class LogKeeper implements AutoCloseable {
         .build();
   }
 
-  /** An entry of that size has been applied. The applying thread. */
+  /** Counts an applied entry, and starts a flush if one is due. Only Ratis' applying thread calls it. */
   public void applied(int entryBytes, Log log) {
     long bytes = bytesSince.addAndGet(entryBytes);
     long entries = entriesSince.incrementAndGet();
@@ -98,12 +98,12 @@ public final class LogKeeper implements AutoCloseable {
     }
   }
 
-  /** Flushes everything applied so far, however little, without purging the log. Any thread. */
+  /** Flushes everything applied so far, however little, without purging the log. */
   public void save() {
     soon(gate::flush);
   }
 
-  /** Flushes the state, and purges all of the log that no connected member needs. Any thread. */
+  /** Flushes the state, and purges all of the log that no connected member needs. */
   public void trim(Log log) {
     soon(() -> {
       lastFlushed = gate.flush();
@@ -115,14 +115,14 @@ public final class LogKeeper implements AutoCloseable {
   /**
    * Fetches the leader's state and installs it. Completes with the position that the state then has on disk.
    *
-   * @param installed is called when the state was replaced, before any further entry is applied: what that entry
-   *     implies about proposals does not hold for those in the new state
+   * @param installed is called when the state was replaced, before any further entry is applied, because that entry
+   *     would wrongly imply that proposals inside the checkpoint were dropped
    */
   public CompletableFuture<LogPosition> install(long leaderId, Consumer<LogPosition> installed) {
     return CompletableFuture.supplyAsync(() -> replace(leaderId, installed), task -> soon(task::run));
   }
 
-  /** Lets a checkpoint take half of the space that stays free otherwise, when the majority needs this member. */
+  /** Lets a checkpoint use half of the reserved disk space while the majority needs this member. */
   public void useReserve(boolean needed) {
     usesReserve = needed;
   }
@@ -147,7 +147,7 @@ public final class LogKeeper implements AutoCloseable {
     }
   }
 
-  /** The thread starts with the first step. A step that a shutdown drops loses nothing that is not in the Raft log. */
+  /** Posts a step, and starts the worker on first use. A shutdown may drop steps, because the Raft log has the data. */
   private void soon(Action step) {
     worker.start();
     worker.post(step);
@@ -169,8 +169,8 @@ public final class LogKeeper implements AutoCloseable {
   }
 
   /**
-   * The index up to which entries may be purged: everything that the state has on disk, except what a member needs
-   * while there is enough disk space.
+   * Returns the index up to which entries may be purged: everything that the state has on disk, except what a member
+   * needs while there is enough disk space.
    */
   static long purgeable(long flushed, long needed, boolean beyond) {
     return beyond ? flushed : Math.min(flushed, Math.max(needed - 1, flushed - KEPT_ENTRIES_MAX));
@@ -180,7 +180,7 @@ public final class LogKeeper implements AutoCloseable {
     Path incoming = staging.incoming();
     try {
       Files.createDirectories(incoming);
-      freeSpace().require(); // before all that came before is read again
+      freeSpace().require(); // fails early, before the inventory reads all files
       byte[] known = Inventory.take(incoming).toBytes();
       LogPosition position = receive(leaderId, known);
       LOG.info("received a checkpoint up to {} from {}", position, Long.toHexString(leaderId));
@@ -205,7 +205,7 @@ public final class LogKeeper implements AutoCloseable {
     return FreeSpace.of(staging.incoming(), usesReserve ? FreeSpace.FREE_BYTES_MIN / 2 : FreeSpace.FREE_BYTES_MIN);
   }
 
-  /** A partly replaced state is a fault; one that could not be fetched is a temporary failure. */
+  /** Installs the checkpoint. Unlike a failed download, a failure here is fatal: the state may be partly replaced. */
   private boolean take(LogPosition position, Runnable afterInstall) throws IOException {
     try {
       return gate.install(position, staging.incoming(), afterInstall);

@@ -8,14 +8,14 @@ import java.nio.file.Path;
 /**
  * Where checkpoints are stored during a transfer.
  *
- * @param directory on the state's file system, so that files are linked and moved, not copied
+ * @param directory a directory on the state's file system, so that files are linked and moved, not copied
  */
 public record Staging(Path directory) {
   private static final String INCOMING = "incoming";
   private static final String OUTGOING = "outgoing";
   private static final String LINKED = "linked";
 
-  /** Files of a state that never change, so that two states may share them. They are nearly all of its size. */
+  /** The suffix of RocksDB's tables, which are immutable, so two states can share them. They are most of a state. */
   private static final String TABLE = ".sst";
 
   Path incoming() {
@@ -26,7 +26,7 @@ public record Staging(Path directory) {
     return directory.resolve(OUTGOING);
   }
 
-  /** Before the checkpoint that has come is installed, which takes its files away. */
+  /** Hard-links the received tables, because installing the checkpoint moves its files away. */
   void linkTables() throws IOException {
     Path linked = directory.resolve(LINKED);
     Trees.remove(linked);
@@ -38,20 +38,20 @@ public record Staging(Path directory) {
         try {
           Files.createLink(link, file);
         } catch (FileSystemException | UnsupportedOperationException noLinks) {
-          return; // on such a file system, a further transfer has all files again
+          return; // without hard links, the next transfer sends all files again
         }
       }
     }
   }
 
-  /** Afterwards: these tables count as what an earlier transfer has brought. */
+  /** Moves the links back after the installation, so that the next transfer can skip these tables. */
   void keepLinkedTables() throws IOException {
     Trees.remove(incoming());
     Files.move(directory.resolve(LINKED), incoming());
   }
 
   /**
-   * Removes what a process left behind that was killed.
+   * Removes the files that a killed process left behind.
    *
    * @param earlier where earlier releases had checkpoints
    */

@@ -24,7 +24,7 @@ final class Trees {
     }
   }
 
-  /** With slashes, as checkpoints name their files. */
+  /** Returns the relative path with slashes, as checkpoints name their files. */
   static String name(Path root, Path file) {
     return root.relativize(file).toString().replace('\\', '/');
   }
@@ -35,7 +35,7 @@ final class Trees {
     }
   }
 
-  /** The names in these directories survive a crash. */
+  /** Syncs all directories under {@code root}, so that their entries survive a crash. */
   static void syncDirectories(Path root) throws IOException {
     try (Stream<Path> all = Files.walk(root)) {
       for (Path directory : all.filter(Files::isDirectory).toList()) {

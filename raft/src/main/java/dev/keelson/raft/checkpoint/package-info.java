@@ -2,7 +2,7 @@
  * Flushes the state, purges the log, and transfers the whole state to members for which entries are no longer
  * available.
  *
- * <p>Enter at {@link dev.keelson.raft.checkpoint.LogKeeper}, whose worker flushes and installs. Each checkpoint is sent
+ * <p>Start at {@link dev.keelson.raft.checkpoint.LogKeeper}, whose worker flushes and installs. Each checkpoint is sent
  * by a thread of its own, one at a time.
  *
  * <p>The old state is only replaced when the checkpoint is completely on the receiver's disk, and the state machine is

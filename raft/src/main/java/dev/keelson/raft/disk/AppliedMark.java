@@ -16,7 +16,8 @@ import java.nio.file.StandardOpenOption;
  * and the state is flushed rarely, so without this file a restarted member could apply nothing until it has a leader.
  *
  * <p>The file is mapped into memory, so an update needs no system call and survives a kill. After a power cut it can
- * name an older entry, which is still a committed one. Updates must not be concurrent.
+ * name an older entry, which is still a committed one. Not thread-safe: entries are recorded under the lock of the
+ * {@code ApplierGate}, and the stop after the last of them.
  */
 public final class AppliedMark {
   private static final long RUNNING = -1;
@@ -30,7 +31,7 @@ public final class AppliedMark {
   private final MappedByteBuffer bytes;
 
   /**
-   * What the file says.
+   * The content of the file.
    *
    * @param logEndAtStop the last index of the log when the member was stopped cleanly; negative otherwise
    */
@@ -47,12 +48,14 @@ public final class AppliedMark {
     this.bytes = bytes;
   }
 
-  /** The file of the member with that directory for checkpoints, which is beside the state wherever the log is. */
+  /**
+   * Returns the path of the file. It is next to the checkpoint directory, and so on the state's disk, not the log's.
+   */
   public static Path beside(Path checkpoints) {
     return checkpoints.resolveSibling("applied");
   }
 
-  /** A missing or half-written file counts as one that knows of no applied entry. */
+  /** Reads the file. If it is missing or half-written, no entry counts as applied. */
   public static Content read(Path file) throws IOException {
     ByteBuffer row = ByteBuffer.wrap(Files.exists(file) ? Files.readAllBytes(file) : new byte[0]);
     if (row.limit() != BYTES) {
@@ -68,7 +71,7 @@ public final class AppliedMark {
         FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
       ByteBuffer first = ByteBuffer.allocate(BYTES);
       write(first, applied, RUNNING);
-      channel.write(first); // allocates the block, so that a full disk is an IOException and no fault of the mapping
+      channel.write(first); // allocates the block, so that a full disk is an IOException and not a SIGBUS
       channel.truncate(BYTES).force(true);
       FileSync.sync(file.toAbsolutePath().resolveSibling(""));
       return new AppliedMark(channel.map(MapMode.READ_WRITE, 0, BYTES));

@@ -16,7 +16,7 @@ public final class ConfigurationFile {
     this.file = directory.resolve("raft-meta.conf");
   }
 
-  /** Empty if the file is missing or incomplete. */
+  /** Returns empty if the file is missing or incomplete. */
   public Optional<LogEntryProto> read() throws IOException {
     try {
       return Files.exists(file)

@@ -14,7 +14,7 @@ public final class LogCopy implements AutoCloseable {
     this.files = files;
   }
 
-  /** From now on it does not matter if the member renames or purges segments. */
+  /** Opens all files of the log, so that the member can rename or purge them during the copy. */
   public static LogCopy open(LogFiles log) throws IOException {
     return new LogCopy(OpenFiles.in(log.directory()));
   }

@@ -26,8 +26,10 @@ import org.slf4j.LoggerFactory;
  * Makes the files of Ratis' log survive a power cut.
  *
  * <p>Ratis assumes that everything it finds at a start is safely on disk, and it never forces directory entries to
- * disk. So at the start everything is forced before Ratis reads it, and later the directory entries are, before
- * anything depends on them.
+ * disk. So at the start everything is forced before Ratis reads it, and later each new directory entry is forced before
+ * anything depends on it.
+ *
+ * <p>Only the thread that writes the log calls {@link #forceNewSegment}. The other methods keep no state.
  */
 public final class LogFiles {
   private static final Logger LOG = LoggerFactory.getLogger(LogFiles.class);
@@ -36,18 +38,18 @@ public final class LogFiles {
       + " member remove), empty its data directory and add it again (keelson-etcdctl member add); restore a"
       + " single-member cluster from a snapshot";
 
-  /** With less free disk space, the log is not kept for other members; writes are refused at a fraction of it. */
+  /** The free disk space below which no entries are kept for other members. Writes are refused only far below it. */
   private static final long FREE_BYTES_MIN = 1L << 30;
 
   /** The number of nested directories that Ratis and this module create for a log. */
   private static final int LEVELS = 4;
 
-  /** Has the term and the vote; Ratis makes it with the log, and never removes it. */
+  /** The file with the term and the vote. Ratis creates it with the log, and never removes it. */
   public static final String VOTE = "raft-meta";
 
   private final Path directory;
   private final Disk disk;
-  private @Nullable Path growing; // the log's thread's
+  private @Nullable Path growing; // the open segment
 
   /** The durable storage below the page cache. */
   @FunctionalInterface
@@ -59,10 +61,10 @@ public final class LogFiles {
   }
 
   /**
-   * For one log.
+   * Does not access the disk yet.
    *
    * @param directory where Ratis has its segments; need not exist
-   * @param fsync false when a power cut may cost everything
+   * @param fsync false to skip all syncs, so that a power cut can lose data
    */
   public LogFiles(Path directory, boolean fsync) {
     this(directory, fsync ? Disk.REAL : _ -> {});
@@ -86,7 +88,6 @@ public final class LogFiles {
     }
   }
 
-  /** Where the segments are. */
   public Path directory() {
     return directory;
   }
@@ -101,7 +102,7 @@ public final class LogFiles {
     replace(file, ("term=" + term + "\nvotedFor=" + votedFor + "\n").getBytes(StandardCharsets.UTF_8));
   }
 
-  /** Replaces one of Ratis' small files. The draft has Ratis' name for it. */
+  /** Replaces one of Ratis' small files. The temporary file is named as Ratis would name it. */
   static void replace(Path file, byte[] content) throws IOException {
     AtomicFile.commit(Files.write(file.resolveSibling(file.getFileName() + ".tmp"), content), file);
   }
@@ -111,7 +112,7 @@ public final class LogFiles {
    * would this member's vote. This happens when a disk was replaced or is not mounted, or when the log directory
    * differs from that of the last start.
    *
-   * @param durable up to here the state is on disk
+   * @param durable the last entry that the state has on disk
    */
   public void requireFor(LogPosition durable) throws IOException {
     if (durable.index() >= 0 && !exists()) {
@@ -123,14 +124,14 @@ public final class LogFiles {
   /**
    * Repairs the log and forces it to disk. Must run before Ratis opens it.
    *
-   * @param durable up to here the state is on disk
+   * @param durable the last entry that the state has on disk
    * @throws IOException when an entry that the state needs cannot be read, with the remedy
    */
   public Contents recover(LogPosition durable) throws IOException {
     return recover(durable, _ -> { });
   }
 
-  /** The same, and passes each readable entry to {@code entries}. */
+  /** Repairs and forces the log, and passes each readable entry to {@code entries}. */
   public Contents recover(LogPosition durable, Consumer<LogEntryProto> entries) throws IOException {
     requireWholeVote();
     Set<Long> origins = new HashSet<>();
@@ -201,7 +202,7 @@ public final class LogFiles {
     }
   }
 
-  /** Forces created and renamed file names to disk. Any thread. */
+  /** Forces created and renamed file names to disk. */
   public void forceNames() throws IOException {
     Path named = directory;
     for (int level = 0; level < LEVELS; level++) {
@@ -210,7 +211,7 @@ public final class LogFiles {
     }
   }
 
-  /** The same, but only if the open segment has changed since the last call. Called by the log's thread. */
+  /** Forces file names to disk if the open segment has changed since the last call. */
   public void forceNewSegment() throws IOException {
     Path known = growing;
     if (known != null && Files.exists(known)) {
@@ -225,7 +226,7 @@ public final class LogFiles {
         .findFirst().orElse(null);
   }
 
-  /** Whether the log is longer than that, or its disk is almost full. Any thread. */
+  /** Whether the log exceeds {@code bytesMax}, or its disk is almost full. */
   public boolean isBeyond(long bytesMax) throws IOException {
     long bytes = 0;
     for (SegmentFile segment : SegmentFile.in(directory)) {

@@ -12,7 +12,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * A file of the log by its name: {@code log_0-99}, or {@code log_inprogress_100} for the last one, which still grows.
+ * A segment of the log, as its file name describes it: {@code log_0-99}, or {@code log_inprogress_100} for the last
+ * one, which still grows.
  *
  * @param last empty while it grows
  */
@@ -20,7 +21,7 @@ record SegmentFile(Path path, long first, OptionalLong last) {
   private static final Pattern CLOSED = Pattern.compile("log_(\\d+)-(\\d+)");
   private static final Pattern OPEN = Pattern.compile("log_inprogress_(\\d+)");
 
-  /** In the order of their entries; none when there is no such directory. */
+  /** Lists the segments in log order; empty if the directory does not exist. */
   static List<SegmentFile> in(Path directory) throws IOException {
     if (!Files.isDirectory(directory)) {
       return List.of();

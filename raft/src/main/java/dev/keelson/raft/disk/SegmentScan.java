@@ -14,14 +14,14 @@ import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.thirdparty.com.google.protobuf.InvalidProtocolBufferException;
 
 /**
- * Reads one file of the log up to the first bytes that are not a valid entry.
+ * Reads one file of the log up to the first bytes that are not a valid entry. An instance lives for one call.
  *
  * <p>The file has a header of eight bytes, then entries: the length as a varint, the content, and a CRC-32C of both.
  * Space that was allocated but not written yet contains zeros.
  *
  * <p>A disk writes whole sectors, in any order. So an entry that a power cut has interrupted contains a sector of
- * zeros, which is how etcd recognises it too. Any other damage was not caused by a power cut. Where the entry
- * ends is known from its length only, which may be what is damaged; so those zeros have to come before the next entry.
+ * zeros, which is how etcd recognises it too. Any other damage was not caused by a power cut. The entry's length may
+ * itself be damaged, so the zeros count only if they come before the next valid entry.
  */
 final class SegmentScan {
   private static final byte[] HEAD = "RaftLog1".getBytes(US_ASCII);
@@ -29,23 +29,25 @@ final class SegmentScan {
   private static final int SECTOR_BYTES = 512;
   private static final int CHECKSUM_BYTES = Integer.BYTES;
 
-  /** Of the two varints with which every entry but the very first begins. */
+  /** The protobuf tags of the two varints that begin every entry except the very first. */
   private static final int TERM_TAG = LogEntryProto.TERM_FIELD_NUMBER << 3;
   private static final int INDEX_TAG = LogEntryProto.INDEX_FIELD_NUMBER << 3;
 
   /** How a file ends. */
   sealed interface Ending {
-    /** With its last entry, and zeros at most. */
+    /** Only zeros, if anything, follow the last entry. */
     record Whole() implements Ending {}
 
-    /** Within an entry that was never brought to disk; the file is good up to {@code offset}. */
+    /** The last entry was never completely written. The file is valid up to {@code offset}. */
     record Torn(long offset) implements Ending {}
 
-    /** With something at {@code offset} that cannot be read. */
+    /** The bytes at {@code offset} are corrupt. */
     record Damaged(long offset) implements Ending {}
   }
 
-  /** @param next the index after the last entry that is good */
+  /**
+   * @param next the index after the last valid entry
+   */
   record Result(long next, Ending ending) {}
 
   private final SegmentFile segment;
@@ -118,7 +120,7 @@ final class SegmentScan {
     return (int) sum.getValue() == bytes.getInt(frame.from + frame.length);
   }
 
-  /** False when it is no entry, or not the next one. */
+  /** Passes the entry on. Returns false if it cannot be parsed or has an unexpected index. */
   private boolean take(Frame frame, Consumer<LogEntryProto> entries) {
     try {
       LogEntryProto entry = LogEntryProto.parseFrom(bytes.slice(frame.from, frame.length));
@@ -169,7 +171,7 @@ final class SegmentScan {
     return Math.min(bytes.limit(), (at / SECTOR_BYTES + 1) * SECTOR_BYTES);
   }
 
-  /** In blocks, because the open segment ends with megabytes of zeros, and this runs before it is compiled. */
+  /** Compares in blocks, because the open segment ends with megabytes of zeros, and the JIT is still cold. */
   private boolean isZero(int from, int to) {
     for (int at = from; at < to; at += ZEROS.length) {
       int length = Math.min(ZEROS.length, to - at);

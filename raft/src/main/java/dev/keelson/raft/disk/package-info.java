@@ -2,7 +2,7 @@
  * Checks and repairs the files of the log before Ratis opens them: cuts off an incomplete entry at the end, forces
  * everything to disk, and names damaged files. Also records how far the log is applied, and copies a log.
  *
- * <p>Enter at {@link dev.keelson.raft.disk.LogFiles}. During the start, the starting thread has exclusive access to the
+ * <p>Start at {@link dev.keelson.raft.disk.LogFiles}. During the start, the starting thread has exclusive access to the
  * files. Later they belong to Ratis, and this package only forces directory entries to disk.
  *
  * <p>Must not know: who leads, what a command means.

@@ -3,7 +3,7 @@ package dev.keelson.raft.leadership;
 import java.time.Duration;
 
 /**
- * When a request gives up. Times are monotonic nanoseconds.
+ * The time at which a request times out, in monotonic nanoseconds.
  *
  * @param graceNanos how much longer it may wait, unless this member has had no leader for a whole timeout
  */
@@ -13,7 +13,8 @@ public record Deadline(long startedNanos, long timeoutNanos, long graceNanos) {
   }
 
   /**
-   * A member that has stalled often loses its leader for a moment, just when its requests are overdue.
+   * Whether the request has timed out. A short loss of the leader keeps the grace period, because a stalled member
+   * often loses its leader just when its requests are overdue.
    *
    * @param leaderlessNanos see {@link Leadership#leaderlessNanos}
    */

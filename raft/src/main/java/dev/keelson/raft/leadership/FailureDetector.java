@@ -13,12 +13,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /**
- * Tells a dead member from a slow one. A follower watches its leader and starts the election; the leader watches all
- * others and reports those that it has lost. Loop-owned, except for {@link #addListener}.
+ * Distinguishes a dead member from a slow one. A follower watches its leader and starts the election; the leader
+ * watches all others and reports those that it has lost. Only the replica's loop calls it, except for
+ * {@link #addListener}.
  *
  * <p>When a heartbeat is overdue, it opens a connection to the member. The kernel accepts that for a process that is
  * merely stalled, so a busy machine gets more time than a dead one, and still more if there have been stalls lately.
- * Without silence it sends nothing.
+ * While heartbeats arrive, it sends nothing.
  */
 public final class FailureDetector {
   // All times are in percent of the election timeout. Heartbeats are 50 apart.
@@ -28,7 +29,7 @@ public final class FailureDetector {
   private static final Patience CALM = new Patience(120, 200);
   /** For a leader, this is the upper end of etcd's random election timeout. */
   private static final Patience STALLING = new Patience(200, 400);
-  /** A silence that ends after this was a stall. */
+  /** The minimum silence that counts as a stall when the member returns. */
   private static final int STALL = 80;
   /** How long a stall of any member, this one included, makes further ones likely. */
   private static final int STALL_MEMORY = 3_000;
@@ -56,13 +57,13 @@ public final class FailureDetector {
 
     Set<Long> voters();
 
-    /** When the last message from that member arrived, or {@code otherwise} if that is later. */
+    /** Returns when the member's last message arrived, or {@code otherwise} if that is later. */
     long heardNanos(long memberId, long otherwise);
 
     /** Whether a new connection to that member's peer port is accepted. */
     CompletableFuture<Boolean> accepts(long memberId);
 
-    /** Whether that member has told this one, its leader, that it has stepped aside. */
+    /** Whether that member has reported to this leader that it has stepped aside. */
     boolean isAside(long memberId);
 
     /** Starts an election with a pre-vote, unless this member has heard from a leader or candidate meanwhile. */
@@ -95,7 +96,7 @@ public final class FailureDetector {
     this.calmFromNanos = dueNanos;
   }
 
-  /** Calls {@code listener} on the loop with the lost voters, now and after each change. Any thread. */
+  /** Calls {@code listener} on the loop with the lost voters, now and after each change. Thread-safe. */
   public void addListener(Consumer<Map<Long, MemberLoss>> listener) {
     loop.post(() -> {
       listeners.add(listener);
@@ -103,7 +104,7 @@ public final class FailureDetector {
     });
   }
 
-  /** Must be called when the role has changed. It then runs by its own timer. */
+  /** Checks all watched members, and schedules the next check. Must also be called after each change of role. */
   public void turn() {
     loop.assertOwned();
     long now = time.monotonicNanos();

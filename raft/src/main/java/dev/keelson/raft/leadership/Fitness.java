@@ -6,12 +6,12 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** What a member tells others about its ability to replace them. The numbers are sent between members. */
+/** A member's ability to take over from another, as it reports it to its peers. The numbers are the wire format. */
 public enum Fitness {
-  /** Of a release that echoes the query, and would keep sending entries to a member that has stepped aside. */
+  /** It runs an older release, which echoes the query and would keep sending entries to a member that is aside. */
   UNKNOWN(0),
   READY(1),
-  /** It stores entries, but hands leadership on. */
+  /** It stores entries, but avoids leadership. */
   WITNESS(2),
   DISK_SHORT(3),
   /** It knows no leader, or is a witness that is short of space. */
@@ -37,7 +37,7 @@ public enum Fitness {
         && others.stream().filter(each -> each == READY || each == WITNESS).count() > voters / 2;
   }
 
-  /** Only members that are better leaders than this one, so that leadership never moves back and forth. */
+  /** Returns only members that are better leaders than this one, so that leadership never moves back and forth. */
   static Set<Long> successors(Map<Long, Fitness> others, boolean ofWitness) {
     Set<Long> willing = having(others, Set.of(READY, UNKNOWN));
     return (willing.isEmpty() && ofWitness) ? having(others, Set.of(DISK_SHORT)) : willing;

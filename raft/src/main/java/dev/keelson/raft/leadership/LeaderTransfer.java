@@ -12,7 +12,8 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Transfers leadership. The log takes no writes during a transfer, so it starts only when the other member answers and
- * has caught up, and it lasts one election timeout at most. Loop-owned, except for {@link #toOneOf}.
+ * has caught up, and it lasts one election timeout at most. Only the replica's loop calls it, except for
+ * {@link #toOneOf}.
  */
 public final class LeaderTransfer {
   private static final Duration POLL_PERIOD = Duration.ofMillis(10);
@@ -21,7 +22,7 @@ public final class LeaderTransfer {
   public interface Group {
     RaftStatus status();
 
-    /** Up to where a member is known to have the log; empty unless this member leads. */
+    /** Returns the last index that a member is known to have; empty unless this member leads. */
     OptionalLong matchIndex(long memberId);
 
     /** Completes when the member has answered a new request, and fails after an election timeout at most. */
@@ -43,7 +44,7 @@ public final class LeaderTransfer {
     this.electionTimeout = electionTimeout;
   }
 
-  /** Completes when the first of these voters that is ready leads; fails if none does in time. Any thread. */
+  /** Completes when the first of these voters that is ready leads; fails if none does in time. Thread-safe. */
   public CompletableFuture<Void> toOneOf(Set<Long> voters, Duration timeout) {
     var attempt = new Attempt(voters, time.monotonicNanos() + timeout.toNanos());
     loop.post(attempt::poll);
@@ -85,7 +86,7 @@ public final class LeaderTransfer {
       loop.after(POLL_PERIOD, this::poll);
     }
 
-    /** Earlier answers prove nothing: the member may have been killed or frozen since. */
+    /** Sends a new ping, because the member may have been killed or frozen since its last response. */
     private void ping(long member) {
       if (pinged.add(member)) {
         var _ = group.ping(member).whenComplete((_, silent) -> loop.post(() -> {

@@ -14,7 +14,7 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Keeps the current {@link MemberRole} and notifies everybody who depends on it. Loop-owned. */
+/** Keeps the current {@link MemberRole} and notifies listeners of changes. Only the replica's loop calls it. */
 public final class Leadership {
   private static final Logger LOG = LoggerFactory.getLogger(Leadership.class);
 
@@ -44,10 +44,7 @@ public final class Leadership {
     this.leaderLostNanos = leaderKnownSinceNanos;
   }
 
-  /**
-   * Must be called before the first review: {@code observer} is called for every later change, on the loop, in the
-   * order of registration.
-   */
+  /** Adds a listener before the first {@link #review}. The loop calls listeners in the order of registration. */
   public void addListener(Consumer<MemberRole> observer) {
     parts.add(observer);
   }
@@ -57,17 +54,17 @@ public final class Leadership {
     return memberRole;
   }
 
-  /** How long this member has been without a leader, over all elections that have failed; 0 if it has one. */
+  /** Returns how long this member has had no leader, across failed elections; 0 if it has one. */
   public long leaderlessNanos(long nowNanos) {
     return memberRole() instanceof MemberRole.Leaderless ? nowNanos - leaderLostNanos : 0;
   }
 
-  /** How often another leader was seen. Any thread. */
+  /** Returns the number of leader changes. Thread-safe. */
   public long changes() {
     return changes.get();
   }
 
-  /** Looks again. */
+  /** Reads the current role, and notifies the listeners if it has changed. */
   public void review(long selfId) {
     loop.assertOwned();
     MemberRole now = truth.get();
@@ -86,7 +83,7 @@ public final class Leadership {
     parts.forEach(observer -> observer.accept(now));
   }
 
-  /** The replica stops: it leads no more. */
+  /** Drops the role when the replica stops. */
   public void resign() {
     loop.assertOwned();
     if (memberRole instanceof MemberRole.Leading) {
@@ -96,8 +93,8 @@ public final class Leadership {
   }
 
   /**
-   * The error for a request that timed out, as in etcd: if a leader was elected within two election timeouts after the
-   * start of the request, the previous leader has failed.
+   * Returns the error for a request that timed out, as in etcd: if a leader was elected within two election timeouts
+   * after the start of the request, the previous leader has failed.
    */
   public Kind timeoutKind(long startedNanos) {
     loop.assertOwned();
@@ -131,7 +128,7 @@ public final class Leadership {
     listener.leaderChanged(leader);
   }
 
-  /** In etcd's words: what operators search for. */
+  /** Uses etcd's wording, which operators search for. */
   private static String change(long before, long leader) {
     if (leader == 0) {
       return "lost leader " + Long.toHexString(before);

@@ -1,6 +1,6 @@
 package dev.keelson.raft.leadership;
 
-/** This member's role in the cluster: its term, whether it leads, and who else does. */
+/** This member's role in the current term. */
 public sealed interface MemberRole {
   long term();
 

@@ -5,11 +5,11 @@ import java.time.Duration;
 import java.util.stream.LongStream;
 
 /**
- * Notices that another member should lead because this one's disk does not answer: a leader commits nothing that it has
- * not on disk itself, and its heartbeats, which need no disk, keep the others from electing. Loop-owned.
+ * Detects that the leader's disk has stalled, so that another member should lead. A leader commits only entries on its
+ * own disk, but its heartbeats need no disk and prevent an election. Only the replica's loop calls it.
  *
- * <p>The others must be a majority without it: a new leader needs this member's disk otherwise, to be elected and to
- * commit, and until then nobody could read either.
+ * <p>The others must form a majority without this member. Otherwise a new leader would need the stalled disk to be
+ * elected and to commit, and reads would fail too.
  */
 public final class StalledLogCheck {
   private static final long NOWHERE = Long.MIN_VALUE;
@@ -19,14 +19,16 @@ public final class StalledLogCheck {
   private long flushed = NOWHERE;
   private long sinceNanos;
 
-  /** @param patience for a disk, while others are faster */
+  /**
+   * @param patience how long the disk may make no progress while others are ahead
+   */
   public StalledLogCheck(Time time, Duration patience) {
     this.time = time;
     this.patience = patience;
   }
 
   /**
-   * For a leader, now and then. True once in each stretch of patience.
+   * Returns true once per timeout without progress. The leader calls it periodically.
    *
    * @param here the last entry that is on this member's disk
    * @param elsewhere the last one that a majority has on disk without this member; -1 if there is none
@@ -50,9 +52,9 @@ public final class StalledLogCheck {
   }
 
   /**
-   * The last entry that a majority has on disk without this member; -1 if the others are none.
+   * Returns the last entry that a majority has on disk without this member; -1 if the others are no majority.
    *
-   * @param voters how many there are, with this member
+   * @param voters the number of voters, including this member
    * @param others the last entry of each other voter that answers
    */
   public static long ofMajority(int voters, LongStream others) {
@@ -61,7 +63,7 @@ public final class StalledLogCheck {
     return last < 0 ? -1 : sorted[last];
   }
 
-  /** Nobody is ahead, or this member does not lead. */
+  /** Resets the check, because no member is ahead or this member does not lead. */
   public void rest() {
     flushed = NOWHERE;
   }

@@ -12,9 +12,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Gives up what other members can do better: a witness hands leadership on, and a member that is short of disk space
- * also stops replicating. To Raft that is a partition, so a wrong decision can cost time but no data. It sends nothing
- * while there is nothing to give up. Loop-owned, except where noted.
+ * Transfers leadership away from a witness or a member short of disk space. The latter also stops replicating. Raft
+ * sees that as a partition, so a wrong decision costs time but no data. Other members are queried only in these two
+ * cases. Only the replica's loop calls it, except for {@link #participation}.
  */
 public final class StepAside {
   private static final Logger LOG = LoggerFactory.getLogger(StepAside.class);
@@ -38,13 +38,15 @@ public final class StepAside {
 
     Set<Long> voters();
 
-    /** Fails after an election timeout at most. */
+    /** Queries a member's fitness. Fails after an election timeout at most. */
     CompletableFuture<Fitness> fitness(long memberId);
 
     CompletableFuture<Void> handOver(Set<Long> voters);
   }
 
-  /** @param patienceTurns how long an election may take; in turns, so that a stall of this member does not count */
+  /**
+   * @param patienceTurns how long an election may take, counted in turns so that a stall of this member does not count
+   */
   public StepAside(Loop loop, Group group, long selfId, long patienceTurns) {
     this.loop = loop;
     this.group = group;
@@ -61,7 +63,6 @@ public final class StepAside {
     this.stays = stays;
   }
 
-  /** Any thread. */
   public Participation participation() {
     return participation;
   }

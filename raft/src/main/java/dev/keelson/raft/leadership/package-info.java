@@ -1,7 +1,7 @@
 /**
- * Knows which member leads, notifies others when that changes, and detects members that have failed.
+ * Tracks which member leads, notifies others when that changes, and detects members that have failed.
  *
- * <p>Enter at {@link dev.keelson.raft.leadership.Leadership}. The replica's loop owns the state. Events from Ratis only
+ * <p>Start at {@link dev.keelson.raft.leadership.Leadership}. The replica's loop owns the state. Events from Ratis only
  * cause it to read the current role again, so late or reordered events cannot leave a wrong one.
  *
  * <p>Must not know: commands, the network, Ratis.

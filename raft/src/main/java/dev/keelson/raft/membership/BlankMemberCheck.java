@@ -17,18 +17,18 @@ import org.slf4j.LoggerFactory;
 /**
  * Checks a member whose log is empty. Either it is new, or its disk was replaced, and then it has lost entries that it
  * acknowledged and must not count for any majority. So before it accepts requests from another member, it asks that
- * member whether it is known. Loop-owned.
+ * member whether it is known. Only the replica's loop calls it.
  */
 public final class BlankMemberCheck {
   private static final Logger LOG = LoggerFactory.getLogger(BlankMemberCheck.class);
 
-  /** Between questions to a member that cannot be reached the other way yet. */
+  /** The delay between queries to a member that cannot be reached yet. */
   private static final Duration PAUSE = Duration.ofMillis(50);
 
-  /** Then Raft has given up the message that waits for the answer. */
+  /** The number of attempts after which Raft has abandoned the message that waits for the check. */
   private static final int TRIES_MAX = 60;
 
-  /** In a row, each followed by an answer to a probe: no accident. */
+  /** The number of consecutive closed connections, each followed by a successful probe, that rules out an accident. */
   private static final int HANG_UPS = 10;
 
   private final Loop loop;
@@ -52,7 +52,7 @@ public final class BlankMemberCheck {
     return empty.getAsBoolean();
   }
 
-  /** Completes when messages of that member may be taken; never when it knows this one from before. */
+  /** Completes when the member's messages may be accepted. Never completes if it has seen this member run before. */
   public CompletableFuture<Void> ask(long memberId) {
     loop.assertOwned();
     CompletableFuture<Void> known = welcomes.get(memberId);
@@ -82,7 +82,7 @@ public final class BlankMemberCheck {
       } else if (failure instanceof ConnectionClosed) {
         hungUp(memberId, admitted, tries, hangUps + 1);
       } else {
-        askAgain(memberId, admitted, tries, 0); // slow, or out of reach: that says nothing
+        askAgain(memberId, admitted, tries, 0); // a slow or unreachable member proves nothing
       }
     });
   }
@@ -91,7 +91,7 @@ public final class BlankMemberCheck {
     loop.after(PAUSE, () -> ask(memberId, admitted, tries - 1, hangUps));
   }
 
-  /** The first release closes the connection after this question, but answers a probe. */
+  /** The first release closes the connection after this query, but responds to a probe. */
   private void hungUp(long memberId, CompletableFuture<Void> admitted, int tries, int hangUps) {
     loop.deliver(links.probe(memberId), (_, unreachable) -> {
       if (unreachable == null && hangUps >= HANG_UPS) {

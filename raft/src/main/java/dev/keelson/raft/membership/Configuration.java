@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 /**
  * The Raft configuration: the voters, and the learners, which receive the log but do not vote.
  *
- * @param settled false while one configuration goes over into another (Raft §4.3); this is then the later one
+ * @param settled false during joint consensus (Raft §4.3); the sets are then those of the new configuration
  */
 public record Configuration(Set<Long> voters, Set<Long> learners, boolean settled) {
   public Configuration {
@@ -22,8 +22,8 @@ public record Configuration(Set<Long> voters, Set<Long> learners, boolean settle
   }
 
   /**
-   * One step towards the list of members: first removed members and promoted learners leave, then one running member
-   * joins. One at a time, so that a slow new member does not delay others.
+   * Returns the next step towards the list of members. First removed members and promoted learners leave, then one
+   * running member joins. Members join one at a time, so that a slow new member does not delay others.
    *
    * <p>A promoted learner leaves and joins again as a voter, because Ratis cannot elect a leader while the same member
    * is a learner in the old configuration and a voter in the new one.

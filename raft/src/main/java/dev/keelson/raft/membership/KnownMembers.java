@@ -7,8 +7,8 @@ import java.util.HashSet;
 import java.util.Set;
 
 /**
- * Members that have taken part before, as far as this member knows: they have published themselves, or one of their
- * proposals is in the log. Loop-owned.
+ * Tracks the members that have run before: they have published their client URLs, or have a proposal in the log. Only
+ * the replica's loop calls it.
  */
 public final class KnownMembers {
   private final Set<Long> known = new HashSet<>();
@@ -22,7 +22,7 @@ public final class KnownMembers {
     members.stream().filter(member -> !member.clientUrls().isEmpty()).map(Member::id).forEach(known::add);
   }
 
-  /** Answers a member that asks about itself: one byte, 1 for a veteran. */
+  /** Responds to a {@link BlankMemberCheck} with one byte: 1 if the member has run before. */
   public byte[] answer(byte[] memberId) {
     return new byte[] {(byte) (known.contains(ByteBuffer.wrap(memberId).getLong()) ? 1 : 0)};
   }

@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Ends connections to removed members, and stops this member when it was removed itself. Loop-owned.
+ * Disconnects removed members, and stops this member if it is removed. Only the replica's loop calls it.
  *
  * <p>A removed member continues until the configuration without it is in force: a cluster of two needs it for that.
  */
@@ -51,7 +51,7 @@ public final class MemberRemoval {
     }
   }
 
-  /** Another member says that this one has been removed. */
+  /** Reports this member's removal to the listener, once. */
   public void go() {
     if (!gone) {
       gone = true;

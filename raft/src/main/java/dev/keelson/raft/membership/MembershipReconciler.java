@@ -14,8 +14,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Changes Raft's configuration, one step at a time, until it matches the list of members. Only the leader does that.
- * Loop-owned.
+ * Changes Raft's configuration, one step at a time, until it matches the list of members. It runs on the leader, and
+ * only the replica's loop calls it.
  *
  * <p>etcd changes both at once. Here, a member joins the Raft configuration only when it runs, so an added member does
  * not count for the majority before it has started.
@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
 public final class MembershipReconciler {
   private static final Logger LOG = LoggerFactory.getLogger(MembershipReconciler.class);
 
-  /** After a step that failed. */
+  /** The delay after a failed step. */
   private static final Duration PAUSE = Duration.ofSeconds(1);
 
   private final Loop loop;
@@ -36,9 +36,9 @@ public final class MembershipReconciler {
   private boolean stepping;
   private long restUntilNanos;
 
-  /** Raft, as far as this class touches it. */
+  /** The operations that this class needs from Raft. */
   public interface Group {
-    /** Completes when it is in force; fails when it cannot be, or not in time. */
+    /** Changes the configuration. Completes when the new one is in force; fails if it is refused or times out. */
     CompletableFuture<Void> configure(Configuration next);
 
     /** Makes one of these voters the leader. */
@@ -86,7 +86,7 @@ public final class MembershipReconciler {
     }
   }
 
-  /** Whether a member that was added has been started. */
+  /** Checks whether an added member has started. */
   private void probe(long memberId) {
     if (links.to(memberId).isUsable() && probed.add(memberId)) {
       var _ = links.probe(memberId).whenComplete((_, absent) -> loop.post(() -> {

@@ -1,9 +1,8 @@
 /**
- * The members of the Raft group: who belongs to it, who is added or removed, and whether a member with an empty disk
- * may join.
+ * Adds and removes members of the Raft group, and checks whether a member with an empty disk may join.
  *
- * <p>{@link dev.keelson.raft.membership.MembershipReconciler} brings Raft's configuration in line with the store's list
- * of members. Owned by the replica's loop.
+ * <p>Start at {@link dev.keelson.raft.membership.MembershipReconciler}, which brings Raft's configuration in line with
+ * the store's list of members. Everything runs on the replica's loop.
  *
  * <p>Must not know: the log, how members are connected.
  */

@@ -5,7 +5,7 @@ import java.util.LinkedHashSet;
 import java.util.Map;
 
 /**
- * The chunks that were appended in the current term, so that none is appended twice.
+ * The chunks that were appended in the current term, so that none is appended twice. Only the replica's loop calls it.
  *
  * <p>A follower sends no new chunk while the result of one is unknown, so it is enough to remember the last few of each
  * member.
@@ -14,7 +14,7 @@ final class AppendedChunks {
   private final Map<Long, LinkedHashSet<Long>> byOrigin = new HashMap<>();
   private long term;
 
-  /** Chunks of an earlier term are refused by their term alone. */
+  /** Forgets all chunks when the term changes, because their term alone then gets them refused. */
   void enter(long current) {
     if (current != term) {
       term = current;
@@ -22,7 +22,7 @@ final class AppendedChunks {
     }
   }
 
-  /** False when it is remembered already. */
+  /** Records a chunk. Returns false for a duplicate. */
   boolean remember(Chunk chunk) {
     LinkedHashSet<Long> numbers = byOrigin.computeIfAbsent(chunk.origin(), _ -> new LinkedHashSet<>());
     if (!numbers.add(chunk.number())) {

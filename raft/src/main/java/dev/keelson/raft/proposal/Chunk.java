@@ -7,9 +7,9 @@ import java.util.Arrays;
 /**
  * Proposals that one member sends to the leader together.
  *
- * @param term in which they must be appended, or not at all
+ * @param term the only term in which they may be appended
  * @param number identifies this chunk among all of the same origin
- * @param proposals as {@link EntryCodec} writes them
+ * @param proposals the proposals in the format of {@link EntryCodec}
  */
 public record Chunk(long term, long origin, long number, int count, Bytes proposals) {
   private static final int HEAD_BYTES = 8 + 8 + 8 + 4;

@@ -16,10 +16,10 @@ public final class EntryCodec {
 
   private EntryCodec() {}
 
-  /** One proposal of an entry. */
+  /** Receives the proposals of an entry. */
   @FunctionalInterface
   public interface Reader {
-    /** The command is what {@code entry} has at {@code from} and before {@code to}. */
+    /** Receives one proposal, whose command is at the offsets {@code from} to {@code to} (exclusive). */
     void proposal(long origin, long id, int from, int to);
   }
 

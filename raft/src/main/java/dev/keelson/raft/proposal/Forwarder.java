@@ -10,11 +10,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends a follower's proposals to the leader. Loop-owned.
+ * Sends a follower's proposals to the leader. Only the replica's loop calls it.
  *
  * <p>A chunk whose response was lost is sent again with the same number as long as the same leader leads in the same
- * term, so that the leader can recognise it. In a later term, the log shows whether it was appended ({@link
- * Proposer#termApplied}).
+ * term, so that the leader can recognise it. In a later term, the log shows whether it was appended
+ * ({@link Proposer#termApplied}).
  */
 final class Forwarder {
   private final Loop loop;
@@ -22,9 +22,9 @@ final class Forwarder {
   private final ForwardTarget target;
   private final long selfId;
   private final Proposer proposer;
-  /** No new proposals are sent to the leader before the result of these is known. */
+  /** Chunks with an unknown result. No new proposals are sent while there are any. */
   private final Deque<Sending> uncertain = new ArrayDeque<>();
-  /** Chunks in flight in {@link #term}. Those for a dead leader must not hold back the first for its successor. */
+  /** Chunks in flight in {@link #term}. Chunks sent to a dead leader must not delay those for its successor. */
   private int inFlight;
   private long term;
   private int lastCommands;
@@ -58,7 +58,7 @@ final class Forwarder {
     }
   }
 
-  /** As for entries ({@link LogWriter}): the second one under way is no smaller than the first. */
+  /** Whether to send a chunk now. As in {@link LogWriter}, a second one in flight must be as large as the first. */
   private boolean isDue() {
     return proposer.hasUnsent() && (inFlight == 0
         || (inFlight < Limits.CHUNKS_IN_FLIGHT_MAX && proposer.unsent() >= lastCommands));
@@ -81,7 +81,7 @@ final class Forwarder {
       inFlight--;
     }
     if (answer == null || (answer == Chunk.Answer.REFUSED && sending.repeated)) {
-      // After a lost answer a refusal is not the last word: the first copy may still arrive.
+      // After a lost response, a refusal is not final: the first copy may still arrive.
       uncertain.add(sending.repeat());
       pause();
     } else if (answer == Chunk.Answer.REFUSED) {

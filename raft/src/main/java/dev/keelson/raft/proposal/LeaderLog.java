@@ -9,10 +9,10 @@ public interface LeaderLog {
   Appending append(long term, byte[] entry);
 
   /**
-   * What became of it.
+   * The result of an append.
    *
-   * @param appended false: it is certain that the entry is not in the log and will not be
-   * @param settled completes, in whatever way, when the entry is applied here or leadership is lost
+   * @param appended false if the entry is certainly not in the log and never will be
+   * @param settled completes, normally or not, when the entry is applied here or leadership is lost
    */
   record Appending(boolean appended, CompletableFuture<Void> settled) {}
 }

@@ -4,47 +4,46 @@ import java.time.Duration;
 
 /** The limits of the write path, and how they depend on each other. */
 public final class Limits {
-  /** Commands of this member's clients that may wait; etcd allows 5,000 between commit and apply. */
+  /** The maximum of pending commands from this member's clients. etcd allows 5,000 between commit and apply. */
   public static final int PROPOSALS_MAX = 10_000;
 
-  /** Bytes of those commands: what the heap can spare. */
+  /** The maximum total size of pending commands, which the heap must hold. */
   public static final long PROPOSAL_BYTES_MAX = 32L << 20;
 
   /**
-   * The largest command that a log takes, whatever a member lets its clients send: members may differ in that, and one
-   * member from one start to the next, but all of them have the same log. etcd advises against larger requests too.
+   * The largest command in any log. It is independent of the request limit, which can differ between members and
+   * restarts, because all members share the log. etcd also advises against larger requests.
    */
   public static final int COMMAND_BYTES_MAX = (10 << 20) + (512 << 10);
 
-  /** Commands in one log entry. More does not get faster, but every one waits longer for the last. */
+  /** The most commands in one log entry. Larger entries add latency but no throughput. */
   public static final int ENTRY_COMMANDS_MAX = 1_000;
 
   /** Bytes in one log entry, unless a single command is larger. */
   public static final int ENTRY_BYTES_MAX = 1 << 20;
 
   /**
-   * Entries that the leader has appended and not yet applied. What arrives meanwhile makes the next entry: with two,
-   * one is written while the other is applied; with four they were half as full, and a put of 100 clients took a third
-   * more processor time.
+   * The most entries that the leader has appended but not applied. With two, one is written while the other is applied.
+   * With four, entries were half as full, and a put took a third more CPU time with 100 clients.
    */
   public static final int ENTRIES_IN_FLIGHT_MAX = 2;
 
-  /** Chunks that a follower has under way to the leader: one for each entry. */
+  /** The most chunks that a follower has in flight to the leader. */
   public static final int CHUNKS_IN_FLIGHT_MAX = ENTRIES_IN_FLIGHT_MAX;
 
-  /** Chunks that wait at the leader: all that 16 members can have under way. */
+  /** The most chunks queued at the leader, which is enough for 16 members. */
   public static final int CHUNKS_WAITING_MAX = 16 * CHUNKS_IN_FLIGHT_MAX;
 
-  /** Chunks remembered for each follower, to know a chunk that comes twice. */
+  /** Chunks remembered for each follower, to detect duplicates. */
   public static final int CHUNKS_REMEMBERED = 2 * CHUNKS_IN_FLIGHT_MAX;
 
-  /** The largest entry: one such command, and what was in the entry before it. */
+  /** The largest entry: the largest command, added to an entry that is already full. */
   public static final int LONG_ENTRY_BYTES_MAX = COMMAND_BYTES_MAX + 2 * ENTRY_BYTES_MAX;
 
-  /** What an entry adds to one command: version, origin, id, length. */
+  /** The bytes that an entry adds to one command: version, origin, id, length. */
   public static final int COMMAND_OVERHEAD_BYTES = 32;
 
-  /** Before asking again a leader that said no. */
+  /** The delay before a retry after the leader has refused. */
   public static final Duration RETRY_DELAY = Duration.ofMillis(20);
 
   private Limits() {}

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Combines the leader's own proposals and the chunks of followers into log entries. Loop-owned.
+ * Combines the leader's own proposals and the chunks of followers into log entries. Only the replica's loop calls it.
  *
  * <p>A few entries are in flight; what arrives meanwhile goes into the next one. With three members on two cores,
  * entries of many commands carried six times as many commands a second as entries of one.
@@ -37,7 +37,7 @@ public final class LogWriter {
     this.selfId = selfId;
   }
 
-  /** A follower's chunk. */
+  /** Queues a follower's chunk for the next entry. */
   public CompletableFuture<Chunk.Answer> offer(Chunk chunk) {
     loop.assertOwned();
     if (chunks.size() >= Limits.CHUNKS_WAITING_MAX) {
@@ -64,15 +64,14 @@ public final class LogWriter {
       write(new Draft(term));
     }
     if (!awaitsSettling && !inFlight.isEmpty() && (own.hasUnsent() || !chunks.isEmpty())) {
-      awaitsSettling = true; // only now: otherwise every entry would wake the loop once more
+      awaitsSettling = true; // only with work waiting, to save a wake-up for each entry
       loop.deliver(inFlight.getFirst(), (_, _) -> settled());
     }
   }
 
   /**
-   * Beside an entry in flight, another one begins only when it is as large. Otherwise entries become smaller and
-   * smaller under load, and each costs the same, whatever its size. With 100 clients this made a third more puts a
-   * second.
+   * Whether to append an entry now. While one is in flight, the next must be as large. Otherwise entries shrink under
+   * load, and each has a fixed cost. With 100 clients, this rule raised the rate of puts by a third.
    */
   private boolean isDue() {
     int commands = own.unsent();

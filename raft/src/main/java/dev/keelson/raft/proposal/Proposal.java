@@ -4,9 +4,9 @@ import dev.keelson.raft.leadership.Deadline;
 import dev.keelson.store.command.Reply;
 import java.util.concurrent.CompletableFuture;
 
-/** A command that a client of this member wants to be executed. */
+/** A client's command that waits for its result. The replica's loop changes it; the applying thread completes it. */
 public final class Proposal {
-  /** Any leader may append it. */
+  /** The {@code onlyTerm} of a proposal that any leader may append. */
   static final long ANY_TERM = 0;
 
   private static final long UNSENT = 0;
@@ -16,8 +16,8 @@ public final class Proposal {
   private final long onlyTerm;
   private final Deadline deadline;
   private final CompletableFuture<Reply> reply = new CompletableFuture<>();
-  private long handedTerm = UNSENT; // loop-owned
-  private long handedNanos; // the loop's until the log has it, then the applying thread's
+  private long handedTerm = UNSENT; // only the loop uses it
+  private long handedNanos; // the loop writes it before the append, and the applying thread reads it afterwards
 
   Proposal(long id, byte[] command, long onlyTerm, Deadline deadline) {
     this.id = id;

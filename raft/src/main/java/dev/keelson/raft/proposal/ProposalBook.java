@@ -16,7 +16,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.random.RandomGenerator;
 
 /**
- * The proposals of this member's clients that have no result yet. Any thread.
+ * The proposals of this member's clients that have no result yet. Thread-safe.
  *
  * <p>Ids start at a random number, so that an entry from before a restart is not taken for the result of a new
  * proposal.
@@ -70,7 +70,7 @@ public final class ProposalBook {
     return true;
   }
 
-  /** Answers a proposal, unless that has been done. The times are those of {@link #nowNanos}. */
+  /** Completes a proposal if it is still pending. The times come from {@link #nowNanos}. */
   public void answer(long id, Reply reply, long committedNanos, long appliedNanos) {
     close(id).ifPresent(proposal -> {
       stages.passed(proposal, committedNanos, appliedNanos);
@@ -82,12 +82,12 @@ public final class ProposalBook {
     return time.monotonicNanos();
   }
 
-  /** Of those that were answered. */
+  /** Returns the latencies of the successful proposals. */
   public WriteFigures writes() {
     return stages.figures();
   }
 
-  /** Takes a proposal out, to answer it. Empty when it has been answered already. */
+  /** Removes a proposal; empty if it has been completed already. */
   private Optional<Proposal> close(long id) {
     Proposal proposal = open.remove(id);
     if (proposal == null) {
@@ -97,7 +97,7 @@ public final class ProposalBook {
     return Optional.of(proposal);
   }
 
-  /** Ends a proposal without a reply, if it is still open. */
+  /** Fails a proposal if it is still pending. */
   void fail(Proposal proposal, Kind kind, String message) {
     close(proposal.id()).ifPresent(ended -> {
       failed.incrementAndGet();

@@ -18,7 +18,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 
 /**
- * Gets this member's proposals into the log, through whichever member leads. Loop-owned except for {@link #propose}.
+ * Gets this member's proposals into the log, through whichever member leads. Only the replica's loop calls it, except
+ * for {@link #propose}.
  *
  * <p>A single proposal is sent immediately; proposals that arrive while others are in flight are sent together.
  */
@@ -42,17 +43,16 @@ public final class Proposer {
     this.inbox = new Inbox<>(loop, unsent::add, this::turn);
   }
 
-  /** Before the loop runs: what to do with proposals while this member leads. */
+  /** Sets the action that writes proposals while this member leads. Must be called before the first turn. */
   public void whileLeading(Runnable turn) {
     localTurn = turn;
   }
 
-  /** Any thread. */
   public CompletableFuture<Reply> propose(byte[] command, Duration timeout, Duration grace) {
     return open(command, Proposal.ANY_TERM, Deadline.after(time.monotonicNanos(), timeout, grace));
   }
 
-  /** Proposes for that term only; fails if a later term has begun. Any thread. */
+  /** Proposes for that term only; fails if a later term has begun. */
   public CompletableFuture<Reply> propose(byte[] command, long onlyTerm, Duration timeout) {
     return open(command, onlyTerm, Deadline.after(time.monotonicNanos(), timeout, Duration.ZERO));
   }
@@ -74,14 +74,14 @@ public final class Proposer {
     }
   }
 
-  /** An entry of {@code term} has been applied here, with everything before it. */
+  /** Resends the pending proposals of earlier terms, once an entry of {@code term} has been applied here. */
   public void termApplied(long term) {
     loop.assertOwned();
     requeue(book.all(), proposal -> proposal.isHandedBefore(term));
     turn();
   }
 
-  /** The state was replaced: sent proposals may or may not be part of it, which will never be known. */
+  /** Fails the sent proposals after a checkpoint was installed, because it may or may not contain them. */
   public void stateReplaced() {
     loop.assertOwned();
     book.all().stream().filter(Proposal::isHanded).forEach(proposal ->
@@ -107,12 +107,11 @@ public final class Proposer {
     return !unsent.isEmpty();
   }
 
-  /** How many wait to be sent. */
   int unsent() {
     return unsent.size();
   }
 
-  /** As many as fit, at least one; they count as handed over in {@code term}. */
+  /** Dequeues as many proposals as fit, ignoring the byte limit for the first, and marks them as sent in that term. */
   List<Proposal> take(long term, int bytesMax, int commandsMax) {
     List<Proposal> taken = new ArrayList<>();
     long now = time.monotonicNanos();
@@ -135,7 +134,7 @@ public final class Proposer {
   }
 
   /**
-   * These proposals were not appended in {@code term}. A leader can report that after the next term has begun;
+   * Requeues proposals that were not appended in {@code term}. A leader can report that after the next term has begun;
    * proposals already sent to the new leader, or queued for it, must not be sent twice.
    */
   void takeBack(List<Proposal> refused, long term) {

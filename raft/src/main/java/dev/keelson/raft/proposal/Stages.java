@@ -3,10 +3,10 @@ package dev.keelson.raft.proposal;
 import dev.keelson.base.meter.Timings;
 import dev.keelson.raft.WriteFigures;
 
-/** Measures how long writes take from one stage to the next. Any thread. */
+/** Measures how long writes take from one stage to the next. Thread-safe. */
 final class Stages {
   private static final double FIRST_SECONDS = 0.000_1;
-  private static final int BOUNDS = 17; // the last is 6.5 s: few writes are still waited for by then
+  private static final int BOUNDS = 17; // the last is 6.5 s, when most writes have timed out
 
   private final Timings proposed = Timings.doubling(FIRST_SECONDS, BOUNDS);
   private final Timings committed = Timings.doubling(FIRST_SECONDS, BOUNDS);

@@ -1,7 +1,7 @@
 /**
  * The write path: a client's command waits here until it is in the log, and the client until it is applied.
  *
- * <p>Enter at {@link dev.keelson.raft.proposal.Proposer} on every member, and at {@link
+ * <p>Start at {@link dev.keelson.raft.proposal.Proposer} on every member, and at {@link
  * dev.keelson.raft.proposal.LogWriter} on the leader. The replica's loop owns both; only the {@link
  * dev.keelson.raft.proposal.ProposalBook} is shared with client and applying threads.
  *

@@ -9,7 +9,7 @@ import org.apache.ratis.util.LifeCycle;
 /**
  * Starts an election before Ratis' own timer does. That timer sleeps for a whole random timeout before it checks for a
  * whole timeout of silence, so it notices a dead leader after up to four times the minimum. Ratis' public way to start
- * an election skips the pre-vote, which would let one member that is cut off depose the leader. Any thread.
+ * an election skips the pre-vote, which would let one member that is cut off depose the leader. Thread-safe.
  */
 final class Campaign {
   private Campaign() {}

@@ -9,7 +9,7 @@ import org.apache.ratis.util.LifeCycle;
 
 /**
  * Keeps a member out of elections while it has no vote. When the leader falls silent, Ratis lets such a member start
- * one, and then closes its log for that. Loop-owned.
+ * one, and then shuts it down for having no vote. Only the replica's loop calls it.
  */
 final class ElectionPause {
   private final RaftServer.Division division;

@@ -14,9 +14,9 @@ import java.nio.ByteBuffer;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
-/** What members ask of their leader, besides Raft itself: both ends of each call, with the same encoding. */
+/** The client and server side of the calls to the leader that are not part of Raft. They run on the replica's loop. */
 record LeaderCalls(Links links, BlankMemberCheck blankMember) {
-  /** On the leader. */
+  /** Registers the handlers on the peer port. */
   static void serve(PeerListener peerListener, Appenders appenders, LogWriter writer, ConfirmationRounds rounds,
       LeaderQuestions questions) {
     peerListener.on(Method.FORWARD, request -> {

@@ -6,7 +6,8 @@ import dev.keelson.raft.wire.Links;
 import java.time.Duration;
 
 /**
- * Detects that Ratis has stopped by itself, which it does without notice when it cannot read its log. Loop-owned.
+ * Detects that Ratis has stopped by itself, which it does without notice when it cannot read its log. Only the
+ * replica's loop calls it.
  *
  * <p>It also stops when the cluster has removed this member. That is not a fault, and the other members confirm it when
  * asked.

@@ -12,9 +12,9 @@ import java.io.IOException;
 import java.nio.file.Path;
 
 /**
- * What a member has on disk, checked, applied as far as it is known to be committed, and ready for Ratis.
+ * A member's data at startup, after its log has been checked and the entries known to be committed have been applied.
  *
- * @param contents of the log at the start
+ * @param contents the contents of the log at the start
  * @param begins whether there is no log yet
  * @param replayed whether entries were applied that are not flushed yet
  * @param goal the entry that the state must reach to have all that this member may have applied before the start

@@ -33,7 +33,7 @@ import org.apache.ratis.statemachine.impl.BaseStateMachine;
 import org.apache.ratis.util.LifeCycle;
 import org.jspecify.annotations.Nullable;
 
-/** The state machine as Ratis sees it: passes every call on. Called by Ratis' threads. */
+/** Adapts Ratis' state machine interface to the applier and the replica. Thread-safe; Ratis' threads call it. */
 final class LogMachine extends BaseStateMachine {
   private final EntryApplier applier;
   private final FaultHandler faults;
@@ -41,12 +41,12 @@ final class LogMachine extends BaseStateMachine {
   private final LogFiles files;
   private final Consumer<Failpoint> failpoints;
   private final AtomicReference<@Nullable RatisInternals> internals = new AtomicReference<>();
-  /** Up to here the state is on disk, and the log need not be replayed. */
+  /** The last entry that the state has on disk. */
   private final AtomicReference<LogPosition> durable;
   private final AtomicReference<@Nullable TermIndex> unfinished = new AtomicReference<>();
   private final AtomicReference<@Nullable Thread> logWorker = new AtomicReference<>();
 
-  /** What the replica wants to know. Must not block. */
+  /** Callbacks to the replica. They must not block. */
   interface Events {
     /** The leader or the term has changed. */
     void leadershipChanged();
@@ -182,14 +182,14 @@ final class LogMachine extends BaseStateMachine {
     });
   }
 
-  /** Before {@link #reinitialize}, as Ratis wants it; applying rests in between because the same thread does both. */
+  /** Ratis requires this before {@link #reinitialize}. The applying thread calls both, so nothing else must pause. */
   @Override
   public void pause() {
     getLifeCycle().transition(LifeCycle.State.PAUSING);
     getLifeCycle().transition(LifeCycle.State.PAUSED);
   }
 
-  /** The checkpoint is in place already. */
+  /** Continues after the checkpoint, which is installed already. */
   @Override
   public void reinitialize() {
     unfinished.set(null);
@@ -197,7 +197,7 @@ final class LogMachine extends BaseStateMachine {
     getLifeCycle().startAndTransition(() -> { });
   }
 
-  /** A checkpoint is in place, but Ratis has not gone on from it: the first entry that the leader had then. */
+  /** Returns the leader's first entry at the time of its offer, while Ratis has not resumed from the checkpoint. */
   Optional<TermIndex> unfinishedInstall() {
     return Optional.ofNullable(unfinished.get());
   }

@@ -24,7 +24,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Receives Ratis' metrics. It keeps only the duration of log syncs and drops the rest, which saves some dozen updates
- * for each request. Ratis finds this class through the service loader.
+ * for each request. Ratis finds this class through the service loader. Thread-safe.
  */
 public final class LogMetrics extends MetricRegistries {
   private static final Logger LOG = LoggerFactory.getLogger(LogMetrics.class);
@@ -36,7 +36,7 @@ public final class LogMetrics extends MetricRegistries {
   private final Map<String, Timings> syncs = new ConcurrentHashMap<>();
   private final Time time = SystemTime.CLOCK;
 
-  /** The log syncs of one member of this process. */
+  /** Returns the durations of one member's log syncs. */
   static Histogram syncs(String ratisMember) {
     return MetricRegistries.global() instanceof LogMetrics ours
         ? ours.syncsOf(ratisMember).histogram()

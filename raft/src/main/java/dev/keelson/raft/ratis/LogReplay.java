@@ -11,10 +11,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Applies the entries of a stopped member's log that are known to be committed, without any other member.
+ * Applies the entries of a stopped member's log that are known to be committed, without any other member. One thread
+ * uses an instance, at startup or in an offline tool.
  *
  * <p>These are the entries up to the {@link AppliedMark}, or all entries if the member is the only voter. Any later
- * entry may have been acknowledged to a client, or may never be committed: only a leader can tell.
+ * entry may have been acknowledged to a client, or may never be committed: only a leader can decide that.
  */
 final class LogReplay {
   private static final Logger LOG = LoggerFactory.getLogger(LogReplay.class);

@@ -46,7 +46,7 @@ public record OfflineLog(Path directory, long clusterId) {
     var _ = replay.run(new ApplierGate(state), true);
   }
 
-  /** Opens the files for a copy. The member may run. */
+  /** Opens the files for a copy. The member may be running. */
   public LogCopy openForCopy() throws IOException {
     requireExists();
     return LogCopy.open(files());

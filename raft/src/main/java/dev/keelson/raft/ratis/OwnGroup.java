@@ -13,7 +13,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
-/** Changes of the group that this member leads, carried out by Ratis. */
+/** Carries out configuration changes and leadership transfers through Ratis. Thread-safe. */
 final class OwnGroup implements MembershipReconciler.Group, LeaderTransfer.Group, StepAside.Group {
   private final ReplicaParts parts;
   private final Time time;
@@ -39,7 +39,7 @@ final class OwnGroup implements MembershipReconciler.Group, LeaderTransfer.Group
     return handOver(voters, electionTimeout);
   }
 
-  /** Fails at once if none of these has answered lately. */
+  /** Transfers leadership to one of these voters. Fails at once if none has responded recently. */
   CompletableFuture<Void> handOver(Set<Long> voters, Duration timeout) {
     Set<Long> heirs = parts.transport.appenders.answered(voters, electionTimeout);
     return heirs.isEmpty()

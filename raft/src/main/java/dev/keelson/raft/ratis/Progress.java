@@ -4,11 +4,11 @@ import dev.keelson.raft.apply.EntryApplier;
 import dev.keelson.raft.checkpoint.LogKeeper;
 import dev.keelson.store.command.LogPosition;
 
-/** Records how far this member has applied the log, and notifies what waits for it. */
+/** Records the applied index, and wakes the requests that wait for it. Ratis' applying thread calls it. */
 final class Progress implements EntryApplier.Advance {
   private final ReplicaParts parts;
   private final LogKeeper keeper;
-  private long term; // the applying thread's
+  private long term;
 
   Progress(ReplicaParts parts, LogKeeper keeper) {
     this.parts = parts;
@@ -26,7 +26,7 @@ final class Progress implements EntryApplier.Advance {
     keeper.applied(entryBytes, parts);
   }
 
-  /** A checkpoint took the place of everything up to here. Any thread. */
+  /** Advances to an installed checkpoint. The worker "raft-keeper" calls it. */
   void jumped(LogPosition to) {
     reached(to);
     parts.transport.loop.post(parts.proposer::stateReplaced);

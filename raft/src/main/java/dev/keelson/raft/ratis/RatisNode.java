@@ -44,7 +44,7 @@ import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.ratis.util.ExitUtils;
 import org.apache.ratis.util.ProtoUtils;
 
-/** A Ratis server with its one group. */
+/** Wraps a Ratis server with its single group. Thread-safe, unless a method says otherwise. */
 final class RatisNode implements AutoCloseable {
   /** The first half of the group's UUID, the second is the cluster id. */
   private static final long GROUP_MARK = 0x6b65_656c_736f_6e00L;
@@ -70,11 +70,11 @@ final class RatisNode implements AutoCloseable {
     this.appends = new LeaderAppends(parts.appenders());
   }
 
-  /** It neither opens its log nor calls the machine before {@link #start}. */
+  /** Creates the server, which neither opens its log nor calls the machine before {@link #start}. */
   static RatisNode create(
       ReplicaSettings settings, LogMachine machine, PeerRpc.Parts parts, LogFiles.Contents contents)
       throws IOException {
-    ExitUtils.disableSystemExit(); // or a port taken in the last millisecond ends the process without a word
+    ExitUtils.disableSystemExit(); // otherwise a failed bind exits the process silently
     RatisInternals.requireAll();
     Parameters parameters = new Parameters();
     parameters.put(PeerRpc.Parts.KEY, parts, PeerRpc.Parts.class);
@@ -123,7 +123,6 @@ final class RatisNode implements AutoCloseable {
     return new IOException("failed to start the Raft log in %s: %s".formatted(directory, cause), cause);
   }
 
-  /** Where Ratis keeps the log. */
   static LogFiles files(ReplicaSettings settings) {
     return new LogFiles(storage(settings), settings.fsync());
   }
@@ -174,7 +173,7 @@ final class RatisNode implements AutoCloseable {
     return configuration().voters().contains(memberId);
   }
 
-  /** The loop only. */
+  /** Only the replica's loop may call this. */
   void pauseElectionsUnlessVoter() {
     electionPause.turn(division.getRaftConf().getPeer(division.getId(), RaftPeerRole.FOLLOWER) != null);
   }
@@ -189,7 +188,7 @@ final class RatisNode implements AutoCloseable {
         ids(now.getCurrentPeers()), ids(now.getCurrentPeers(RaftPeerRole.LISTENER)), now.getPreviousPeers().isEmpty());
   }
 
-  /** Completes when it is in force; members that it adds have caught up then. */
+  /** Changes the configuration. Completes when the new one is in force, and added members have caught up. */
   CompletableFuture<Void> configure(Configuration next) {
     SetConfigurationRequest request = new SetConfigurationRequest(client, division.getId(),
         groupId(), nextCall.getAndIncrement(), SetConfigurationRequest.Arguments.newBuilder()
@@ -208,7 +207,7 @@ final class RatisNode implements AutoCloseable {
     return appends;
   }
 
-  /** Not by {@code getGroup}, which throws while a learner is promoted: the joint configuration names it twice. */
+  /** Avoids {@code getGroup}, which throws while a learner is promoted: the joint configuration names it twice. */
   private RaftGroupId groupId() {
     return division.getMemberId().getGroupId();
   }
@@ -235,9 +234,9 @@ final class RatisNode implements AutoCloseable {
   }
 
   /**
-   * Ratis goes on from an installed checkpoint when the leader announces it once more. The leader does not when this
-   * member's log reaches into what the leader still has (with entries of a lost term): then both would wait for ever.
-   * So the announcement is repeated here, in the present leader's name, as it would come from there.
+   * Makes Ratis resume from an installed checkpoint, by repeating the leader's announcement locally. Ratis waits for a
+   * second announcement, but the leader sends none if this member's log, with entries of a lost term, overlaps its own.
+   * Both would then wait forever.
    */
   void finishInstall() throws IOException {
     Optional<TermIndex> first = machine.unfinishedInstall();
@@ -253,7 +252,7 @@ final class RatisNode implements AutoCloseable {
     }
   }
 
-  /** Segments of the log that end at or before {@code index} may go. */
+  /** Removes the segments that end at or before {@code index}. */
   void purge(long index) {
     CompletableFuture<Long> _ = division.getRaftLog().purge(index);
   }
@@ -282,7 +281,7 @@ final class RatisNode implements AutoCloseable {
     return memberIds.stream().map(id -> peer(id, role)).toList();
   }
 
-  /** Without an address: {@link PeerRpc} knows the way by the id, and addresses move. */
+  /** Omits the address, which can change. {@link PeerRpc} routes by member id. */
   static RaftPeer peer(long memberId, RaftPeerRole role) {
     return RaftPeer.newBuilder().setId(MemberIds.of(memberId)).setStartupRole(role).build();
   }

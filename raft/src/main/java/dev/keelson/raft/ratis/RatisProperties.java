@@ -23,18 +23,20 @@ final class RatisProperties {
 
   private static final int SEGMENTS_CACHED_MAX = 2;
 
-  /** Between members: far more than the longest entry, also one that an earlier release has let in. */
+  /** The largest message between members. It far exceeds the longest entry, even one from an earlier release. */
   static final int MESSAGE_BYTES_MAX = 64 * MEBI;
 
   private RatisProperties() {}
 
-  /** @param entryBytesMax how long the longest entry is that the log has now */
+  /**
+   * @param entryBytesMax the size of the longest entry now in the log
+   */
   static RaftProperties of(ReplicaSettings settings, int entryBytesMax) {
     RaftProperties properties = new RaftProperties();
     RaftServerConfigKeys.setStorageDir(properties, List.of(storage(settings.directory()).toFile()));
     properties.set("raft.rpc.type", PeerRpc.Type.class.getName());
     timing(properties, settings);
-    // Members of the first release let in whatever the flag allows.
+    // Members of the first release accept commands of any size that the flag allows.
     int proposedMax = Math.min(settings.requestBytesMax(), MESSAGE_BYTES_MAX) + 2 * Limits.ENTRY_BYTES_MAX;
     log(properties, settings,
         Math.max(Math.max(Limits.LONG_ENTRY_BYTES_MAX, proposedMax), entryBytesMax + MEBI));
@@ -52,10 +54,10 @@ final class RatisProperties {
     // Ratis sends heartbeats every half of the minimum.
     RaftServerConfigKeys.Rpc.setTimeoutMin(properties, millis(electionMillis));
     RaftServerConfigKeys.Rpc.setTimeoutMax(properties, millis(2 * electionMillis));
-    // A member that just started need not assume that it missed a leader: it asks, and pre-vote keeps that harmless.
+    // A member that has just started campaigns early. Pre-vote makes that harmless if there is a leader.
     RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMin(properties, millis(Math.max(1, electionMillis / 20)));
     RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMax(properties, millis(Math.max(2, electionMillis / 5)));
-    // Ratis' ten seconds would keep a healed leader out of elections for as long.
+    // Ratis' ten seconds would keep a former leader out of elections after a partition heals.
     RaftServerConfigKeys.LeaderElection.setLeaderStepDownWaitTime(properties, millis(electionMillis));
     RaftServerConfigKeys.Log.Appender.setWaitTimeMin(properties, TimeDuration.ZERO);
   }
@@ -70,7 +72,7 @@ final class RatisProperties {
     RaftServerConfigKeys.Log.setWriteBufferSize(properties, SizeInBytes.valueOf(entryBytes + 8L));
     // The limit of an entry; requests are cut by PeerAppender.
     RaftServerConfigKeys.Log.Appender.setBufferByteLimit(properties, SizeInBytes.valueOf(entryBytes));
-    // A follower puts entries into its log's queue at once, on the loop that took them, instead of two threads later.
+    // A follower queues entries directly on the loop that received them, which saves two thread switches.
     RaftServerConfigKeys.Log.setAppendEntriesComposeEnabled(properties, false);
     RaftServerConfigKeys.Log.Appender.setBufferElementLimit(properties, EntryReader.ENTRIES_MAX);
     // The replica flushes, ships checkpoints and purges by itself.

@@ -43,7 +43,7 @@ import java.util.random.RandomGenerator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A replica on Apache Ratis: starts and stops its parts, and passes calls on to them. */
+/** A replica on Apache Ratis: starts and stops its parts, and passes calls on to them. Thread-safe. */
 public final class RatisReplica implements Replica {
   private static final Logger LOG = LoggerFactory.getLogger(RatisReplica.class);
 
@@ -85,7 +85,7 @@ public final class RatisReplica implements Replica {
   }
 
   /**
-   * For tests.
+   * Opens a replica with hooks for tests.
    *
    * @param admission which members may connect
    */
@@ -140,17 +140,17 @@ public final class RatisReplica implements Replica {
     }
   }
 
-  /** While {@code any} is true, the leader reports each commit to this member at once. It must not block. */
+  /** While {@code any} is true, the leader reports each commit to this member at once. {@code any} must not block. */
   public void reportWatchers(BooleanSupplier any) {
     parts.watchers.readFrom(any);
   }
 
-  /** Frees the space of the log now instead of after further writes. Only after {@link #start}. Never blocks. */
+  /** Frees the space of the log now instead of after further writes. Requires {@link #start}. Never blocks. */
   public void trimLog() {
     keeper.trim(parts);
   }
 
-  /** Where a member of that cluster has its log, below the directory that it was given for it. */
+  /** Returns the directory of the cluster's log below the configured log directory. */
   public static Path directory(Path given, long clusterId) {
     return RatisProperties.storage(given).resolve(RatisNode.group(clusterId).toString());
   }
@@ -223,7 +223,7 @@ public final class RatisReplica implements Replica {
   public void members(List<Member> members, Set<Long> removed) {
     transport.loop.post(() -> {
       if (ticker.members(members, removed)) {
-        keeper.save(); // after a crash the log is applied only when others are reached, and the state says where
+        keeper.save(); // a restart needs the new peer URLs before it can apply the log
       }
     });
   }
@@ -293,7 +293,7 @@ public final class RatisReplica implements Replica {
     return node.configuration();
   }
 
-  /** By the newest configuration in this member's log, committed or not. */
+  /** Uses the newest configuration in this member's log, committed or not. */
   boolean isVoter(long memberId) {
     return node.isVoter(memberId);
   }

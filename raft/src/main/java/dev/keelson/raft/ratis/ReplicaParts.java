@@ -32,7 +32,7 @@ import java.util.random.RandomGenerator;
 
 /**
  * Builds Ratis' server and the parts that propose and read through it. The server calls back into these parts, but not
- * before {@link RatisNode#start}. The loop owns them.
+ * before {@link RatisNode#start}. The replica's loop owns the parts; the callbacks are thread-safe.
  */
 final class ReplicaParts implements LogKeeper.Log, LogMachine.Events {
   final long selfId;
@@ -87,7 +87,7 @@ final class ReplicaParts implements LogKeeper.Log, LogMachine.Events {
     connect();
   }
 
-  /** Takes up a new role, and ends the requests whose time is over. */
+  /** Rereads the role, and fails the requests that have timed out. */
   void sweep() {
     leadership.review(selfId);
     proposer.sweep();

@@ -23,14 +23,17 @@ import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What a replica does by the clock: it keeps deadlines, reconciles members, and checks Ratis' log. Loop-owned. */
+/**
+ * Runs a replica's periodic work: it expires requests, reconciles members, and checks Ratis' log. Only the replica's
+ * loop calls it, except for {@link #start} and {@link #stop}.
+ */
 final class ReplicaTicker {
   private static final Logger LOG = LoggerFactory.getLogger(ReplicaTicker.class);
 
-  /** How exactly deadlines are kept, and how late a leader's silent end is seen. */
+  /** The precision of deadlines, and the longest delay in noticing a change of role that Ratis does not report. */
   private static final Duration TICK_PERIOD = Duration.ofMillis(250);
 
-  /** A slow line shows within a minute; among three members this is about one question a second in all. */
+  /** Reveals a slow network within a minute, at about one probe a second in a cluster of three. */
   private static final Duration PROBE_PERIOD = Duration.ofSeconds(5);
 
   private final ReplicaParts parts;
@@ -47,7 +50,9 @@ final class ReplicaTicker {
   private List<Member> members = List.of();
   private Set<Long> removed = Set.of();
 
-  /** @param contents of the log at the start */
+  /**
+   * @param contents the contents of the log at the start
+   */
   ReplicaTicker(ReplicaSettings settings, ReplicaDependencies dependencies, Time time, ReplicaParts parts,
       LogFiles.Contents contents) {
     this.parts = parts;
@@ -68,7 +73,7 @@ final class ReplicaTicker {
     transport.links.whenExpelled(removal::go);
   }
 
-  /** Once Ratis runs. Any thread. */
+  /** Starts the timers. Ratis must be running. */
   void start() {
     started = true;
     transport.loop.post(this::tick);
@@ -86,7 +91,6 @@ final class ReplicaTicker {
     return news;
   }
 
-  /** Any thread. */
   void stop() {
     transport.loop.post(() -> {
       livenessCheck.stop();

@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
  * the current configuration, which puts it into the log. If the member restarts before that, it finds the file again.
  *
  * <p>The log stays unchanged. Its last entries may have been acknowledged by the lost leader, which this member cannot
- * know; now they have the majority, which is one.
+ * know. As the only voter, it now commits them.
  */
 final class SoleVoter {
   private static final Logger LOG = LoggerFactory.getLogger(SoleVoter.class);
@@ -31,9 +31,9 @@ final class SoleVoter {
   private SoleVoter() {}
 
   /**
-   * For a member that does not run.
+   * Writes the configuration. The member must not be running.
    *
-   * @param applied how far its state is
+   * @param applied the last entry of its state
    * @param next the index after the last entry of its log
    */
   static void impose(ReplicaSettings settings, LogPosition applied, long next) throws IOException {
@@ -67,7 +67,7 @@ final class SoleVoter {
         && newest.getPeers(0).getId().equals(MemberIds.of(memberId).toByteString());
   }
 
-  /** An empty log in the term of the state: terms never go back. */
+  /** Creates an empty log in the state's term, because terms must never decrease. */
   private static void begin(Path directory, long term) throws IOException {
     PrivateFiles.create(directory);
     LogFiles.writeVote(directory.resolve(LogFiles.VOTE), term, "");

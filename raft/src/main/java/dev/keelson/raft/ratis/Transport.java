@@ -27,7 +27,7 @@ final class Transport {
   final Appenders appenders;
   final BlankMemberCheck blankMember;
   final Consumer<Failpoint> failpoints;
-  private boolean knowsMembers; // the loop's
+  private boolean knowsMembers; // only the loop uses it
 
   /** @param blank whether this member has neither log nor state */
   Transport(ReplicaSettings settings, ReplicaDependencies dependencies, Time time, PeerListener.Admission admission,
@@ -48,7 +48,7 @@ final class Transport {
     blankMember = new BlankMemberCheck(loop, links, selfId, dependencies.faults(), blank);
   }
 
-  /** On the loop. */
+  /** Updates the members' addresses. Only the replica's loop may call this. */
   void reach(List<Member> members) {
     knowsMembers = !members.isEmpty();
     links.reach(urls(members));

@@ -2,7 +2,7 @@ package dev.keelson.raft.read;
 
 import java.util.concurrent.atomic.AtomicLong;
 
-/** The index up to which this member has applied the log. Written by the applying thread. */
+/** The index up to which this member has applied the log. Thread-safe. */
 public final class AppliedIndex {
   static final long NOBODY = Long.MAX_VALUE;
 
@@ -13,13 +13,13 @@ public final class AppliedIndex {
     return index.get();
   }
 
-  /** True if a read waits for this index or an earlier one. */
+  /** Advances the index. Returns true if a read waits for this index or an earlier one. */
   public boolean advance(long applied) {
-    // An old entry after a checkpoint is no step back.
+    // An old entry after a checkpoint must not lower the index.
     return index.accumulateAndGet(applied, Math::max) >= awaited.get();
   }
 
-  /** Called by the loop, which checks {@link #index} again afterwards, so no advance is missed. */
+  /** Sets the lowest index that a read waits for. The caller must check {@link #index} again, or it may miss one. */
   void await(long lowest) {
     awaited.set(lowest);
   }

@@ -14,7 +14,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Confirms by rounds of heartbeats that this member still leads. Loop-owned.
+ * Confirms by rounds of heartbeats that this member still leads. Only the replica's loop calls it.
  *
  * <p>A round answers every request that was made before it started, so many requests share one.
  */
@@ -48,7 +48,7 @@ public final class ConfirmationRounds {
     waiting.add(index);
     if (!starting) {
       starting = true;
-      loop.post(this::startSoon); // after whatever else has arrived by now
+      loop.post(this::startSoon); // so that requests already queued on the loop share the round
     }
     return index;
   }
@@ -63,7 +63,7 @@ public final class ConfirmationRounds {
     disappointed.forEach(asker -> asker.completeExceptionally(new NotLeading()));
   }
 
-  /** A member has answered a request of this leader's, in the leader's term. */
+  /** Counts a follower's response to this leader, and completes the rounds that then have a majority. */
   public void answered(long memberId, Object way, long number, long term) {
     loop.assertOwned();
     for (Iterator<Round> all = rounds.iterator(); all.hasNext();) {
@@ -79,7 +79,7 @@ public final class ConfirmationRounds {
     startIfPossible();
   }
 
-  /** How often heartbeats had to go out again, because no majority had answered. Any thread. */
+  /** Returns how often heartbeats were repeated because no majority had responded. Thread-safe. */
   public long repeated() {
     return repeated.get();
   }
@@ -122,7 +122,7 @@ public final class ConfirmationRounds {
     });
   }
 
-  /** This member does not lead, or leads no more. */
+  /** This member does not lead, or no longer leads. */
   public static final class NotLeading extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
@@ -144,7 +144,7 @@ public final class ConfirmationRounds {
       this.askers = askers;
     }
 
-    /** A way that is known keeps its mark: an answer to the first heartbeat is as good as one to the second. */
+    /** Keeps the first mark of each connection, because a response to an earlier heartbeat of the round counts too. */
     private void send(List<Heartbeats.Beat> ways) {
       for (Heartbeats.Beat beat : ways) {
         if (!confirmedBy.contains(beat.memberId())) {
@@ -154,7 +154,7 @@ public final class ConfirmationRounds {
       }
     }
 
-    /** Answers to requests made before the round say nothing; then another heartbeat has to go. */
+    /** A response to a request from before the round proves nothing, so it triggers another heartbeat. */
     private boolean acceptAnswer(long memberId, Object way, long number) {
       Heartbeats.Beat beat = beats.get(way);
       if (beat == null || confirmedBy.contains(memberId)) {

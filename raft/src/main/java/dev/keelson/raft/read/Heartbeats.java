@@ -3,28 +3,27 @@ package dev.keelson.raft.read;
 import java.util.List;
 import java.util.Set;
 
-/** Sends heartbeats to all followers and reports their responses. Any thread. */
+/** Sends heartbeats to all followers and reports their responses. Thread-safe. */
 public interface Heartbeats {
-  /** The ways to the other members, as they are now. Marks are taken at the call. */
+  /** Returns the current connections to the followers, each with its mark at the time of the call. */
   List<Beat> beats();
 
   /** Whether these members, together with this one, are a majority of the voters; of both sets in joint consensus. */
   boolean isMajority(Set<Long> others);
 
-  /** What is committed, as this leader knows it. */
   long commitIndex();
 
-  /** Whether to report answers at all. Off, answers cost nothing. */
+  /** Turns the reporting of responses on or off. Reports cost work on the loop. */
   void listen(boolean on);
 
   /** The connection to one member. */
   interface Beat {
     long memberId();
 
-    /** Distinguishes connections; answers carry it. */
+    /** Returns the identity of the connection, which is reported with each response. */
     Object way();
 
-    /** Requests made from now on have at least this number. */
+    /** Returns the lowest number that a later request can have. */
     long mark();
 
     void send();

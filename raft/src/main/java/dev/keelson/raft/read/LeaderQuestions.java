@@ -18,12 +18,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Sends questions to the current leader. Loop-owned except for {@link #ask}.
+ * Sends queries to the current leader. Only the replica's loop calls it, except for {@link #ask}.
  *
  * <p>A query is sent again when its leader is lost or rejects it; queries are idempotent.
  */
 public final class LeaderQuestions {
-  /** A client that cannot be answered gives up after seconds; more than this at once is an attack. */
+  /** The most pending queries. They time out after seconds, so only an attack reaches this limit. */
   private static final int QUESTIONS_MAX = 20_000;
 
   private final Loop loop;
@@ -37,7 +37,7 @@ public final class LeaderQuestions {
   private final Set<Question> open = new LinkedHashSet<>();
   private boolean pausing;
 
-  /** The way to another member's {@link LeaderQuestions#answer}. */
+  /** Calls another member's {@link LeaderQuestions#answer}. */
   @FunctionalInterface
   public interface Target {
     CompletableFuture<byte[]> ask(long leaderId, byte[] question);
@@ -54,7 +54,6 @@ public final class LeaderQuestions {
     this.inbox = new Inbox<>(loop, open::add, this::turn);
   }
 
-  /** Any thread. */
   public CompletableFuture<byte[]> ask(byte[] bytes, Duration timeout) {
     if (count.incrementAndGet() > QUESTIONS_MAX) {
       count.decrementAndGet();
@@ -66,7 +65,7 @@ public final class LeaderQuestions {
     return question.answer;
   }
 
-  /** On the leader: a question of this or another member. */
+  /** Handles a query from any member, after a majority has confirmed that this member leads. */
   public CompletableFuture<byte[]> answer(byte[] question) {
     loop.assertOwned();
     return confirmationRounds.confirm().thenCompose(_ -> queries.answer(question));
@@ -74,7 +73,7 @@ public final class LeaderQuestions {
 
   public void roleChanged() {
     loop.assertOwned();
-    open.forEach(question -> question.attempt++); // answers of the former leader come too late
+    open.forEach(question -> question.attempt++); // ignores responses from the former leader
     open.forEach(question -> question.asked = false);
     turn();
   }

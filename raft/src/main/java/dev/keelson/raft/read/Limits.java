@@ -4,7 +4,7 @@ import java.time.Duration;
 
 /** The limits of the read path. */
 public final class Limits {
-  /** Reads that may wait on one member: four for each of 10,000 connections would be a mistake of the client's. */
+  /** The most pending reads on one member: four for each of 10,000 connections. */
   public static final int READS_MAX = 40_000;
 
   /** Concurrent rounds. Later requests share the next one. */
@@ -13,10 +13,10 @@ public final class Limits {
   /** Confirmations that may wait for a round. */
   static final int CONFIRMATIONS_MAX = 10_000;
 
-  /** An unanswered round asks again this often: a heartbeat may have been lost with its connection. */
+  /** The period at which a round repeats its heartbeats, which may have been lost with a connection. */
   static final Duration ROUND_REPEAT = Duration.ofMillis(100);
 
-  /** Before asking again a leader that said no. */
+  /** The delay before a retry after the leader has refused. */
   static final Duration RETRY_DELAY = Duration.ofMillis(10);
 
   private Limits() {}

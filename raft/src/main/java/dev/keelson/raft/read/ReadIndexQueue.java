@@ -22,8 +22,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Holds linearizable reads until this member has applied the index that they need. Loop-owned except for {@link
- * #barrier}.
+ * Holds linearizable reads until this member has applied the index that they need. Only the replica's loop calls it,
+ * except for {@link #barrier}.
  *
  * <p>One request for an index is in flight at a time; reads that arrive meanwhile share the next one.
  */
@@ -67,7 +67,6 @@ public final class ReadIndexQueue {
     this.inbox = new Inbox<>(loop, read -> arrived.add(read), this::turn);
   }
 
-  /** Any thread. */
   public CompletableFuture<Void> barrier(Duration timeout, Duration grace) {
     if (count.incrementAndGet() > Limits.READS_MAX) {
       count.decrementAndGet();
@@ -86,7 +85,7 @@ public final class ReadIndexQueue {
     turn();
   }
 
-  /** More has been applied. */
+  /** Completes the reads whose index has been applied. */
   public void advanced() {
     loop.assertOwned();
     do {
@@ -123,7 +122,7 @@ public final class ReadIndexQueue {
     behind.clear();
   }
 
-  /** The client's error does not say which step was slow. */
+  /** Logs which step was slow, because the client's error does not say it. */
   private void explain(long now) {
     if (now - quietUntilNanos < 0 || leadership.memberRole() instanceof MemberRole.Leaderless) {
       return;

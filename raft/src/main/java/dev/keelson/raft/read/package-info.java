@@ -1,7 +1,7 @@
 /**
  * Linearizable reads: finds the log index that must be applied on this member before a read may be answered.
  *
- * <p>Enter at {@link dev.keelson.raft.read.ReadIndexQueue} on every member, and at {@link
+ * <p>Start at {@link dev.keelson.raft.read.ReadIndexQueue} on every member, and at {@link
  * dev.keelson.raft.read.ConfirmationRounds} on the leader. The replica's loop owns the state.
  *
  * <p>It follows Raft §6.4: the leader takes its commit index, gets responses from a majority to heartbeats that it sent

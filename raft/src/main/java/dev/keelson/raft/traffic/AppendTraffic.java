@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Counts the append requests that this member sends and receives. Any thread. */
+/** Counts the append requests that this member sends and receives. Thread-safe. */
 public final class AppendTraffic {
   private final Time time;
   private final Flow sent;
@@ -19,12 +19,12 @@ public final class AppendTraffic {
     this.received = new Flow(time);
   }
 
-  /** A follower is to be sent to from now on. */
+  /** Adds a follower to the statistics before anything is sent to it. */
   public void begin(long follower) {
     times(follower);
   }
 
-  /** An append is sent to a follower; the response will have the same number. Numbers increase. */
+  /** Counts a sent append. Numbers must increase, and the response has the same number. */
   public void sent(long follower, long number, long bytes) {
     sent.add(bytes);
     times(follower).sent(number, time.monotonicNanos());

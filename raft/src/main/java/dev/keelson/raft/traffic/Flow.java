@@ -7,11 +7,11 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 
 /**
- * Requests in one direction. The rates are those of the last few requests, as in etcd, and 0 after a second without
- * any. Any thread may call it.
+ * Counts the requests in one direction. The rates are those of the last few requests, as in etcd, and 0 after a second
+ * without any. Thread-safe.
  */
 final class Flow {
-  /** As many as etcd looks at. */
+  /** The number of requests in the rates, as in etcd. */
   private static final int WINDOW_MAX = 200;
 
   private static final long SILENCE_NANOS = Duration.ofSeconds(1).toNanos();
@@ -21,7 +21,6 @@ final class Flow {
   private long count;
   private long windowBytes;
 
-  /** One request of the window. */
   private record Request(long atNanos, long bytes) {}
 
   Flow(Time time) {

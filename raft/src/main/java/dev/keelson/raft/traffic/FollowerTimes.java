@@ -4,9 +4,9 @@ import dev.keelson.raft.AppendFigures;
 import java.util.ArrayDeque;
 import java.util.Deque;
 
-/** Measures how fast one follower responds. Any thread may call it. */
+/** Measures how fast one follower responds. Thread-safe. */
 final class FollowerTimes {
-  /** Far more than a leader has under way to one follower; what is older got no answer. */
+  /** The most requests tracked; older ones count as failed. Far fewer can be in flight to one follower. */
   private static final int UNANSWERED_MAX = 1_024;
 
   private final Deque<Request> unanswered = new ArrayDeque<>();
@@ -18,7 +18,6 @@ final class FollowerTimes {
   private double minimum;
   private double maximum;
 
-  /** One that is under way. */
   private record Request(long number, long atNanos) {}
 
   synchronized void sent(long number, long nowNanos) {
@@ -29,7 +28,7 @@ final class FollowerTimes {
     }
   }
 
-  /** Answers come in order: what was sent before, and has none, will have none. */
+  /** Records a response. Responses arrive in order, so earlier requests without one have failed. */
   synchronized void answered(long number, boolean success, long nowNanos) {
     while (!unanswered.isEmpty() && unanswered.getFirst().number() < number) {
       unanswered.removeFirst();

@@ -8,7 +8,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 
-/** Counts the traffic with each other member. Any thread. */
+/** Counts the traffic with each other member. Thread-safe. */
 public final class PeerTraffic {
   private final Map<Long, Line> lines = new ConcurrentHashMap<>();
   private final Time time;
@@ -27,14 +27,14 @@ public final class PeerTraffic {
     line.heardNanos = time.monotonicNanos();
   }
 
-  /** When the last message from that member arrived, or {@code otherwise} if that is later. */
+  /** Returns when the member's last message arrived, or {@code otherwise} if that is later. */
   public long heardNanos(long member, long otherwise) {
     Line line = lines.get(member);
     long heard = line == null ? Line.NEVER : line.heardNanos;
     return heard == Line.NEVER || heard - otherwise < 0 ? otherwise : heard;
   }
 
-  /** A request had no answer. */
+  /** Counts a request that got no response. */
   public void failed(long member) {
     line(member).failures.increment();
   }

@@ -1,8 +1,8 @@
 /**
  * Counts what members send each other.
  *
- * <p>Enter at {@link dev.keelson.raft.traffic.AppendTraffic}. Ratis' threads write the counters and statistics pages
- * read them, so each counter has its own lock.
+ * <p>Start at {@link dev.keelson.raft.traffic.AppendTraffic}. The replica's loop and Ratis' threads write the counters
+ * while statistics pages read them, so all classes are thread-safe.
  *
  * <p>Must not know: Ratis, what an entry contains.
  */

@@ -20,7 +20,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** Connects to other members. */
+/** Opens connections to other members. Thread-safe. */
 public final class Dialer {
   /** The address that a channel connects to, once its name is resolved. */
   private static final AttributeKey<InetAddress> TARGET = AttributeKey.valueOf(Dialer.class, "target");
@@ -31,10 +31,10 @@ public final class Dialer {
   private final Names names;
 
   /**
-   * For one member.
+   * Creates a dialer that uses the system's resolver.
    *
-   * @param payloadBytesMax of a frame that comes in
-   * @param tls for URLs that begin with https or unixs
+   * @param payloadBytesMax the largest payload of an incoming frame
+   * @param tls the TLS for URLs that begin with https or unixs
    */
   public Dialer(NettyLoop loop, int payloadBytesMax, Optional<PeerTls> tls) {
     this(loop, payloadBytesMax, tls, InetAddress::getAllByName);
@@ -47,7 +47,7 @@ public final class Dialer {
     this.names = new Names(resolver);
   }
 
-  /** @param handler of every frame */
+  /** Opens a connection whose frames go to {@code handler}. */
   ChannelFuture dial(PeerUrl url, Supplier<ChannelHandler> handler) {
     return connect(url, pipeline -> pipeline.addLast(Frame.decoder(payloadBytesMax), handler.get()));
   }
@@ -61,7 +61,7 @@ public final class Dialer {
     return accepted;
   }
 
-  /** @param handlers adds those behind TLS */
+  /** Opens a connection. {@code handlers} adds to its pipeline after the TLS handlers. */
   ChannelFuture connect(PeerUrl url, Consumer<ChannelPipeline> handlers) {
     Bootstrap bootstrap = new Bootstrap()
         .group(loop.group())

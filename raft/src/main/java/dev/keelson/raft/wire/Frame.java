@@ -26,9 +26,9 @@ record Frame(Kind kind, long call, int method, Bytes payload) {
     /** The method's number (1 byte), then its request. */
     REQUEST(1),
     ANSWER(2),
-    /** In place of an answer: the reason as text. */
+    /** An error response, with the reason as text. */
     REFUSAL(3),
-    /** A piece of an answer that comes in many; an empty {@link #ANSWER} ends it. */
+    /** One part of a streamed response; an empty {@link #ANSWER} ends it. */
     PART(4);
 
     private static final Kind[] BY_NUMBER = values();
@@ -69,7 +69,9 @@ record Frame(Kind kind, long call, int method, Bytes payload) {
         LENGTH_BYTES + HEAD_BYTES + 1 + payloadBytesMax, 0, LENGTH_BYTES, 0, LENGTH_BYTES);
   }
 
-  /** @throws IllegalArgumentException when the bytes are no frame */
+  /**
+   * @throws IllegalArgumentException when the bytes are not a frame
+   */
   static Frame decode(ByteBuf bytes) {
     if (bytes.readableBytes() < HEAD_BYTES) {
       throw new IllegalArgumentException("a truncated frame of " + bytes.readableBytes() + " bytes");

@@ -6,7 +6,7 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.SimpleChannelInboundHandler;
 import java.io.IOException;
 
-/** The end of a link's connection: passes on what arrives, and that it broke. Loop-owned. */
+/** Passes the frames and failures of a connection to its {@link Link}. Runs on the replica's loop. */
 final class FrameReceiver extends SimpleChannelInboundHandler<ByteBuf> {
   private final Link link;
   private final TlsMismatchLog tlsMismatchLog;

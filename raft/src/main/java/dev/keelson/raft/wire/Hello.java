@@ -13,7 +13,9 @@ record Hello(long clusterId, long from, long to) {
     return ByteBuffer.allocate(BYTES).putLong(MAGIC).putLong(clusterId).putLong(from).putLong(to).array();
   }
 
-  /** @throws IllegalArgumentException when this is no member of Keelson, or one of another release's protocol */
+  /**
+   * @throws IllegalArgumentException if the peer does not use this version of Keelson's protocol
+   */
   static Hello of(byte[] bytes) {
     ByteBuffer words = ByteBuffer.wrap(bytes);
     if (bytes.length != BYTES || words.getLong() != MAGIC) {

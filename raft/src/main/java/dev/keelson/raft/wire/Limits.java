@@ -2,40 +2,40 @@ package dev.keelson.raft.wire;
 
 import java.time.Duration;
 
-/** Bounds of this package. */
+/** The limits and timeouts of connections between members. */
 final class Limits {
-  /** Calls that wait for one member's answer. All that the proposer, the reads and the appender can have under way. */
+  /** The most open calls to one member, which is more than proposals, reads and appends can have in flight. */
   static final int CALLS_OPEN_MAX = 16_384;
 
-  /** Bytes that may wait for one member to read them; past it nothing but answers is sent until it has. */
+  /** The bytes buffered for one connection above which it counts as unwritable. */
   static final int UNSENT_BYTES_MAX = 8 << 20;
 
-  /** Parts of a checkpoint that wait to be written to disk before the connection is read no further. */
+  /** The number of queued checkpoint parts at which the connection stops reading. */
   static final int PARTS_WAITING_MAX = 4;
 
-  /** Between two parts of a checkpoint, and before the first: it is made then, which may have to wait for an entry. */
+  /** The timeout for each part of a checkpoint. Creating the checkpoint may first have to wait for a large entry. */
   static final Duration PART_MAX = Duration.ofMinutes(1);
 
   static final Duration CONNECT_MAX = Duration.ofSeconds(2);
 
-  /** A member that leaves the easiest question unanswered for so long is not at the other end any more. */
+  /** The timeout of a probe, after which the connection counts as dead. */
   static final Duration SILENCE_MAX = Duration.ofSeconds(5);
 
   /** While a member is silent, its name is resolved this often, so that a new address is found within two seconds. */
   static final Duration RESOLVE_AGAIN_AFTER = Duration.ofMillis(400);
 
-  /** As long as the socket takes something at least so often, a connection carries what was said, however slowly. */
+  /** A slow connection counts as alive while its socket accepts data at least this often. */
   static final Duration FLOW_PAUSE_MAX = Duration.ofSeconds(2);
 
-  /** Between attempts to reach a member that is down, doubling from the first to the second. */
+  /** The delay between connection attempts, which doubles up to {@link #RETRY_MAX}. */
   static final Duration RETRY_MIN = Duration.ofMillis(50);
 
   static final Duration RETRY_MAX = Duration.ofSeconds(1);
 
-  /** A client must identify itself within this time, and in so few bytes that unknown clients cost next to nothing. */
+  /** The time within which a client must send its handshake. */
   static final Duration GREETING_MAX = Duration.ofSeconds(10);
 
-  /** The head of an HTTP request on the peer port: a line and the few headers that curl and etcd send. */
+  /** The largest head of an HTTP request on the peer port. curl and etcd send only a few headers. */
   static final int PAGE_HEAD_BYTES_MAX = 8 << 10;
 
   static final int ARENA_PAGE_BYTES = 8 << 10;

@@ -23,8 +23,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The connection to one other member: opened when first needed, and again after it broke. Requests arrive in the order
- * in which they were sent, as long as the connection lasts. Loop-owned, except for {@link #call}, {@link #isUsable} and
- * {@link #isDown}.
+ * in which they were sent, as long as the connection lasts. The public methods are thread-safe; only the replica's loop
+ * calls the others, except for {@link #parts} and {@link #move}.
  */
 public final class Link {
   private static final Logger LOG = LoggerFactory.getLogger(Link.class);
@@ -51,7 +51,9 @@ public final class Link {
   private boolean heard;
   private long silentSinceNanos;
 
-  /** @param expelled runs when the other member says that this one has left the cluster for good */
+  /**
+   * @param expelled runs when the other member says that this one was removed from the cluster
+   */
   Link(
       Hello hello, PeerAddress address, Dialer dialer, NettyLoop loop, Time time, PeerTraffic traffic,
       Runnable expelled) {
@@ -66,17 +68,17 @@ public final class Link {
     this.sendProgress = new SendProgress(time.monotonicNanos());
   }
 
-  /** Fails when there is no answer in time, or no connection. Completes on the loop. Any thread. */
+  /** Sends a request. The future completes on the loop, and fails on a timeout or without a connection. */
   public CompletableFuture<byte[]> call(Method method, Payload request, Duration timeout) {
     return call(method, request, timeout, true);
   }
 
-  /** As {@link #call}, for what is always answered at once: no answer in time means that the connection is dead. */
+  /** Sends a request that is always answered promptly, so a timeout also closes the connection. */
   public CompletableFuture<byte[]> callOrBreak(Method method, Payload request, Duration timeout) {
     return call(method, request, timeout, false);
   }
 
-  /** Sends a message without a response, if there is a connection. Any thread. */
+  /** Sends a message without a response, if there is a connection. */
   public void sendOneWay(Method method, Payload message) {
     loop.post(() -> {
       Channel up = channel.get();
@@ -88,7 +90,7 @@ public final class Link {
     });
   }
 
-  /** Whether a message would be sent soon. Any thread. */
+  /** Whether a message would be sent soon. */
   public boolean isUsable() {
     Channel now = channel.get();
     return switch (state.get()) {
@@ -99,12 +101,12 @@ public final class Link {
     };
   }
 
-  /** The last attempt failed. Any thread. */
+  /** Whether the connection broke or the last attempt to connect failed. */
   public boolean isDown() {
     return state.get() == State.DOWN;
   }
 
-  /** How long the connection has existed; empty if there is none. Any thread. */
+  /** Returns the age of the connection; empty if there is none. */
   public Optional<Duration> upFor() {
     long since = upSinceNanos.get();
     return state.get() == State.UP ? Optional.of(Duration.ofNanos(time.monotonicNanos() - since)) : Optional.empty();
@@ -122,12 +124,12 @@ public final class Link {
     return dialed.or(address::next).map(dialer::accepts).orElseGet(() -> CompletableFuture.completedFuture(false));
   }
 
-  /** The next attempt uses these URLs. */
+  /** Sets the URLs for the next connection attempt. */
   void move(List<String> peerUrls) {
     address.move(peerUrls);
   }
 
-  /** Tries at once to reach a member that was out of reach. */
+  /** Reconnects at once if the link is down. */
   void retryNow() {
     loop.assertOwned();
     if (state.get() == State.DOWN) {
@@ -278,7 +280,7 @@ public final class Link {
     calls.ids().forEach(id -> lose(id, why));
   }
 
-  /** There was no answer. */
+  /** Fails a call that got no response, and counts it. */
   private void lose(long id, Exception why) {
     traffic.failed(hello.to());
     fail(id, why);
@@ -291,10 +293,9 @@ public final class Link {
     }
   }
 
-  /** Loop-owned. */
   void received(Channel from, Frame frame) {
     if (!from.equals(channel.get())) {
-      return; // of a connection that has been given up
+      return; // the frame is from an abandoned connection
     }
     heard = true;
     switch (frame.kind()) {

@@ -12,10 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
 
-/**
- * The connections to all other members. They are added and removed on the loop, except for {@link #toNamed}; everything
- * else may be called by any thread.
- */
+/** The connections to all other members. Thread-safe, except for the methods that name the replica's loop. */
 public final class Links {
   private final PeerTraffic traffic;
   private final Map<Long, Link> links = new ConcurrentHashMap<>();
@@ -27,7 +24,9 @@ public final class Links {
   private final Dialer dialer;
   private final Duration callTimeout;
 
-  /** @param peerUrls of every member by its id */
+  /**
+   * @param peerUrls the URLs of every member, by id
+   */
   public Links(
       NettyLoop loop, Time time, long clusterId, long selfId, Map<Long, List<String>> peerUrls, Dialer dialer,
       Duration callTimeout) {
@@ -59,7 +58,7 @@ public final class Links {
   }
 
   /**
-   * The link to one other member.
+   * Returns the link to one other member.
    *
    * @throws IllegalStateException when there is no such member
    */
@@ -68,8 +67,8 @@ public final class Links {
   }
 
   /**
-   * The link to a member of the Raft configuration. The member list, which has its URLs, may not contain it yet, or any
-   * more.
+   * Returns the link to a member of the Raft configuration, creating it if needed. The member list, which has its URLs,
+   * may not contain it yet, or any more.
    */
   public Link toNamed(long memberId) {
     return links.computeIfAbsent(memberId, id -> link(id, List.of()));
@@ -80,7 +79,7 @@ public final class Links {
         .orElseGet(() -> CompletableFuture.failedFuture(noWay(memberId)));
   }
 
-  /** The caller must close it; interrupting the reading thread ends it as well. */
+  /** Requests a streamed response, which the caller must close. Interrupting the reading thread also ends it. */
   public Parts parts(long memberId, Method method, byte[] request) {
     return to(memberId).parts(method, request);
   }
@@ -90,22 +89,21 @@ public final class Links {
     return find(memberId).stream().noneMatch(Link::isDown);
   }
 
-  /** How long the connection to that member has existed; empty if there is none. */
+  /** Returns the age of the connection to that member; empty if there is none. */
   public Optional<Duration> connectedFor(long memberId) {
     return find(memberId).flatMap(Link::upFor);
   }
 
-  /** Tries at once to reach a member that was out of reach. The loop. */
+  /** Reconnects at once if the link is down. Called on the loop. */
   public void reconnect(long memberId) {
     find(memberId).ifPresent(Link::retryNow);
   }
 
-  /** Whether that member's peer port accepts a new connection. The loop. */
+  /** Whether that member's peer port accepts a new connection. Called on the loop. */
   public CompletableFuture<Boolean> accepts(long memberId) {
     return find(memberId).map(Link::accepts).orElseGet(() -> CompletableFuture.completedFuture(false));
   }
 
-  /** The traffic of all links. */
   public PeerTraffic traffic() {
     return traffic;
   }
@@ -128,7 +126,7 @@ public final class Links {
         .thenAccept(_ -> traffic.roundTrip(memberId, time.monotonicNanos() - asked));
   }
 
-  /** Ends overdue calls. Must be called regularly on the loop. */
+  /** Fails overdue calls. Must be called regularly on the loop. */
   public void sweep() {
     links.values().forEach(Link::sweep);
   }

@@ -12,15 +12,15 @@ public enum Method {
   STAND(3),
   /** A chunk of proposals for the leader's log. */
   FORWARD(4),
-  /** Which index has to be applied before a linearizable read. */
+  /** A query for the index that must be applied before a linearizable read. */
   READ_INDEX(5),
-  /** A question to the leader. */
+  /** A query to the leader. */
   ASK(6),
   /** The leader's state, in many parts. */
   CHECKPOINT(7),
   /** Measures the round-trip time. With one byte, it queries the member's fitness; earlier releases echo that. */
   PROBE(8),
-  /** Whether the member that asks has taken part before. */
+  /** A query whether the sender has run before. */
   REMEMBER(9);
 
   private static final Method[] BY_NUMBER = values();

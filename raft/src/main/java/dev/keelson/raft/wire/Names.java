@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Resolves host names away from the loop, where a slow name server would stop the heartbeats. Any thread. */
+/** Resolves host names away from the loop, where a slow name server would stop the heartbeats. Thread-safe. */
 final class Names {
   /** Blocks, and returns at least one address. */
   @FunctionalInterface

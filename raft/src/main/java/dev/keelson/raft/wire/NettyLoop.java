@@ -125,15 +125,15 @@ public final class NettyLoop implements Loop {
     return epoll ? new DomainSocketAddress(file) : UnixDomainSocketAddress.of(file);
   }
 
-  /** For the frames of its connections. */
+  /** Returns the allocator for frames. */
   ByteBufAllocator memory() {
     return memory;
   }
 
   /**
-   * One arena, whose chunks hold the frame of the largest usual entry several times. Netty's usual allocator pools no
-   * buffer of more than 256 KB in a heap as small as a member's: under load it took new memory for every frame, which
-   * Java first fills with zeros, and whose sum made it collect all garbage again and again.
+   * Creates an allocator with one arena, whose chunks hold a full entry. With a heap as small as a member's, Netty's
+   * default allocator pools no buffer above 256 KB. Under load it allocated and zeroed new memory for every frame,
+   * which caused repeated full garbage collections.
    */
   private static ByteBufAllocator memoryOfOneLoop() {
     return new PooledByteBufAllocator(true, 0, 1, Limits.ARENA_PAGE_BYTES, Limits.ARENA_ORDER, 0, 0, false);

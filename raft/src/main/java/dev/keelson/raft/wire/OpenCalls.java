@@ -7,16 +7,18 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
-/** The calls to one member that have no answer yet. Loop-owned, except for {@link #reserve}. */
+/** The calls to one member that await a response. Only the replica's loop calls it, except for {@link #reserve}. */
 final class OpenCalls {
-  /** @param patient on its deadline only the call fails; otherwise the connection is given up */
+  /**
+   * @param patient whether a timeout fails only the call, instead of closing the connection too
+   */
   record Call(CompletableFuture<byte[]> answer, long deadlineNanos, boolean patient) {}
 
   private final AtomicInteger count = new AtomicInteger();
   private final Map<Long, Call> calls = new HashMap<>();
   private long next = 1;
 
-  /** Whether one more call is allowed; if so, it counts until it is removed or released. Any thread. */
+  /** Reserves a slot for a call until it is removed or released. Returns false at the limit. */
   boolean reserve() {
     if (count.incrementAndGet() > Limits.CALLS_OPEN_MAX) {
       count.decrementAndGet();
@@ -25,7 +27,7 @@ final class OpenCalls {
     return true;
   }
 
-  /** The reserved call is not sent. */
+  /** Frees the slot of a call that will not be sent. */
   void release() {
     count.decrementAndGet();
   }
@@ -53,7 +55,10 @@ final class OpenCalls {
     return List.copyOf(calls.keySet());
   }
 
-  /** @param flows whether the connection still sends: then impatient calls wait, as they may not have been sent yet */
+  /**
+   * @param flows whether the socket still accepts data; calls that would close the connection then wait, because they
+   *     may not have been sent yet
+   */
   Map<Long, Call> overdue(long nowNanos, boolean flows) {
     Map<Long, Call> overdue = new HashMap<>();
     calls.forEach((id, call) -> {

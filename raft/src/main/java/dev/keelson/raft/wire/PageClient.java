@@ -18,9 +18,11 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** Gets a page from the peer port of another member. Unlike Java's HTTP clients, it can use a unix socket. */
+/**
+ * Gets a page from the peer port of another member. Unlike Java's HTTP clients, it can use a unix socket. Each request
+ * blocks its caller, and runs on an event loop of its own.
+ */
 public final class PageClient extends SimpleChannelInboundHandler<ByteBuf> {
-  /** Far more than a list of members. */
   private static final int RESPONSE_BYTES_MAX = 1 << 20;
 
   private final String request;
@@ -31,12 +33,12 @@ public final class PageClient extends SimpleChannelInboundHandler<ByteBuf> {
     this.request = request;
   }
 
-  /** The whole response, with status line and headers. Blocks. */
+  /** Returns the whole response to a GET, with status line and headers. */
   public static String get(String peerUrl, String path, Optional<PeerTls> tls, Duration timeout) throws IOException {
     return send(peerUrl, "GET " + path, tls, timeout);
   }
 
-  /** The same for a request that may change something. It has no body. */
+  /** Returns the whole response to a POST without a body. */
   public static String post(String peerUrl, String path, Optional<PeerTls> tls, Duration timeout) throws IOException {
     return send(peerUrl, "POST " + path, tls, timeout);
   }

@@ -18,15 +18,16 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The first handler of every incoming connection. The first frame of a member starts with a zero, and this handler
- * removes itself. A letter starts an HTTP request, which is answered here, once.
+ * Separates HTTP requests from members' connections on the peer port, by the first byte. A zero starts a member's
+ * frame, and this handler removes itself. A letter starts an HTTP request, which gets one response. Runs on the
+ * replica's loop.
  */
 final class PageReader extends ByteToMessageDecoder {
   private static final ByteBuf HEAD_END = Unpooled.unreleasableBuffer(Unpooled.copiedBuffer("\r\n\r\n",
       StandardCharsets.ISO_8859_1).asReadOnly());
   private static final Pattern REQUEST = Pattern.compile("([A-Z]+) ([^ ?]*)(?:\\?[^ ]*)? HTTP/1\\.[01]");
 
-  /** Of a TLS record that begins a handshake (RFC 8446, section 5.1). */
+  /** The first byte of a TLS record that begins a handshake (RFC 8446, section 5.1). */
   private static final int TLS_HANDSHAKE = 22;
 
   private final Supplier<PeerPages> pages;

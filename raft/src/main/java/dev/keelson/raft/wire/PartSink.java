@@ -10,8 +10,8 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Receives a response that is sent in parts, no faster than the other side reads them. Used by one thread, which it may
- * block.
+ * Sends a response in parts, no faster than the other side reads them. It blocks the one thread that sends; the
+ * replica's loop only calls {@link #wake}.
  */
 public final class PartSink {
   static final AttributeKey<PartSink> OF_CHANNEL = AttributeKey.valueOf(PartSink.class, "sink");

@@ -18,7 +18,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A response in many parts on a connection of its own, read only as fast as the parts are consumed. It is a network
+ * Receives a streamed response on a connection of its own, only as fast as the parts are consumed. It is a network
  * handler on the loop and an iterator for the reading thread; the queue between them is shared.
  */
 final class PartStream extends SimpleChannelInboundHandler<ByteBuf> implements Parts {
@@ -37,7 +37,7 @@ final class PartStream extends SimpleChannelInboundHandler<ByteBuf> implements P
   /** One read of the socket may bring a few more than {@link Limits#PARTS_WAITING_MAX}; then reading stops. */
   private final BlockingQueue<Item> items = new LinkedBlockingQueue<>();
   private @Nullable Channel channel; // set before the reader starts
-  private @Nullable Item next; // the reader's
+  private @Nullable Item next; // only the reader uses it
 
   private PartStream(Hello hello, Method method, byte[] request, Duration timeout) {
     this.hello = hello;
@@ -49,8 +49,7 @@ final class PartStream extends SimpleChannelInboundHandler<ByteBuf> implements P
   /**
    * Connects and sends the request; failures are reported to the reader.
    *
-   * @param timeout after that time without a part, the other side counts as gone, because a reader gets no other
-   *     notice of that
+   * @param timeout the time without a part after which the other side counts as gone
    */
   static PartStream open(
       Hello hello, Method method, byte[] request, PeerUrl address, Dialer dialer, Duration timeout) {

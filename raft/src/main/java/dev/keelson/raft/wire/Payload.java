@@ -2,7 +2,7 @@ package dev.keelson.raft.wire;
 
 import java.nio.ByteBuffer;
 
-/** Writes its bytes directly into the buffer of a connection. */
+/** The content of a frame, which writes itself directly into the buffer of a connection. */
 public interface Payload {
   int size();
 

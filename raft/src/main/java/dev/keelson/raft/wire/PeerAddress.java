@@ -5,9 +5,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 
-/**
- * The addresses of a member: its URLs in turn, resolved again for each attempt, because addresses change. Any thread.
- */
+/** Rotates through a member's URLs, one for each connection attempt. Thread-safe. */
 final class PeerAddress {
   private final AtomicReference<List<PeerUrl>> urls;
   private final AtomicInteger attempts = new AtomicInteger();
@@ -16,12 +14,12 @@ final class PeerAddress {
     this.urls = new AtomicReference<>(parse(urls));
   }
 
-  /** From the next attempt on. */
+  /** Sets the URLs for later attempts. */
   void move(List<String> to) {
     urls.set(parse(to));
   }
 
-  /** The address for the next attempt, resolved only now; empty while it is unknown. */
+  /** Returns the URL for the next attempt; empty if none is known. */
   Optional<PeerUrl> next() {
     List<PeerUrl> now = urls.get();
     return now.isEmpty()

@@ -36,8 +36,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Accepts connections from other members. Handlers must be set before {@link #open}; everything else happens on the
- * loop.
+ * Accepts connections from other members. Handlers must be set before {@link #open}; they run on the replica's loop.
+ * The other setters are thread-safe.
  */
 public final class PeerListener {
   private static final Logger LOG = LoggerFactory.getLogger(PeerListener.class);
@@ -49,13 +49,13 @@ public final class PeerListener {
   private static final String GREETING = "greeting";
   private static final String REQUESTS = "requests";
 
-  /** A request that is answered once. Called on the loop; returns at once; a future that fails means "no". */
+  /** Handles a request with one response, on the loop and without blocking. A failed future sends a refusal. */
   @FunctionalInterface
   public interface Handler {
     CompletableFuture<Payload> handle(byte[] request);
   }
 
-  /** A request that is answered in parts, by a thread that the handler takes for it. */
+  /** Handles a request with a streamed response, which it must send from another thread. */
   @FunctionalInterface
   public interface PartsHandler {
     void send(byte[] request, PartSink to);
@@ -103,17 +103,17 @@ public final class PeerListener {
     partsHandlers.put(method, handler);
   }
 
-  /** The HTTP pages for clients that are not members. Any thread. */
+  /** Sets the HTTP pages for clients that are not members. */
   public void show(PeerPages to) {
     pages.set(to);
   }
 
-  /** Members that were removed, and get that response. Any thread. */
+  /** Sets the removed members, whose requests are refused with {@link #EXPELLED}. */
   public void expel(Set<Long> memberIds) {
     expelled.set(Set.copyOf(memberIds));
   }
 
-  /** Members of the cluster that a restore has replaced: whoever connects to one of them is expelled. Any thread. */
+  /** Sets the member ids from before a restore. A peer that connects to one of them is refused as removed. */
   public void supersede(Set<Long> memberIds) {
     superseded.set(Set.copyOf(memberIds));
   }

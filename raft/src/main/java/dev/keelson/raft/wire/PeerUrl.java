@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
 /**
  * A peer URL, parsed. The list of members may hold URLs that {@link java.net.URI} refuses.
  *
- * @param host without brackets; with TLS, the name that the certificate must have
+ * @param host the host without brackets; with TLS, the name that the certificate must have
  * @param socketFile the path of a unix socket; empty for TCP
  */
 record PeerUrl(String text, boolean secure, String host, int port, Optional<String> socketFile) {
@@ -15,7 +15,7 @@ record PeerUrl(String text, boolean secure, String host, int port, Optional<Stri
   private static final Pattern URL = Pattern.compile("(https?|unixs?)://(.+)");
   private static final Pattern HOST_AND_PORT = Pattern.compile("(?:\\[([^/]+)]|([^/:]+)):(\\d{1,5})/?");
 
-  /** Empty if it is impossible to connect to it. As in etcd, unix://localhost:2380 is the file localhost:2380. */
+  /** Returns empty for an unusable URL. As in etcd, unix://localhost:2380 is the file localhost:2380. */
   static Optional<PeerUrl> parse(String text) {
     Matcher url = URL.matcher(text);
     if (!url.matches()) {

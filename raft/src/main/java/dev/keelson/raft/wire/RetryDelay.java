@@ -4,7 +4,10 @@ import dev.keelson.base.time.Time;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** When to connect again: the delay doubles with each failed attempt. Loop-owned, except for {@link #isOver}. */
+/**
+ * The delay before reconnecting, which doubles with each failed attempt. Only the replica's loop calls it, except for
+ * {@link #isOver}.
+ */
 final class RetryDelay {
   private final Time time;
   private final AtomicLong overAtNanos = new AtomicLong();
@@ -14,7 +17,6 @@ final class RetryDelay {
     this.time = time;
   }
 
-  /** Any thread. */
   boolean isOver() {
     return overAtNanos.get() - time.monotonicNanos() <= 0;
   }
@@ -25,12 +27,10 @@ final class RetryDelay {
     next = doubled.compareTo(Limits.RETRY_MAX) < 0 ? doubled : Limits.RETRY_MAX;
   }
 
-  /** There is nothing to connect to yet. */
   void addressMissing() {
     begin(Limits.RETRY_MAX);
   }
 
-  /** An existing connection broke. */
   void connectionLost() {
     begin(Duration.ZERO);
   }

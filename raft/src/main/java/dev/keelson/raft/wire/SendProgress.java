@@ -4,9 +4,9 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelOutboundBuffer;
 import org.jspecify.annotations.Nullable;
 
-/** Tells a slow connection from a dead one: whether the socket accepts some of the data that waits. Loop-owned. */
+/** Distinguishes a slow connection from a dead one by whether its socket accepts data. Runs on the replica's loop. */
 final class SendProgress {
-  /** What waited for the socket when it was last checked. */
+  /** The unsent bytes at the last check. */
   private long waitingBytes;
   private long acceptedNanos;
 

@@ -4,7 +4,10 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import java.util.function.Consumer;
 
-/** Reports the first failure behind a TLS handler, and passes all on. With TLS 1.3, it may follow the handshake. */
+/**
+ * Reports the first failure of a TLS connection, and passes all failures on. With TLS 1.3, a rejection can follow the
+ * handshake. Runs on the connection's event loop.
+ */
 final class TlsFailures extends ChannelInboundHandlerAdapter {
   private final Consumer<Throwable> report;
   private boolean reported;

@@ -14,7 +14,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Logs why members with different TLS settings cannot connect, and what to do. It logs rarely, because members retry
- * all the time, and anybody else can cause such failures. Loop-owned.
+ * all the time, and anybody else can cause such failures. Only the replica's loop calls it.
  */
 final class TlsMismatchLog {
   private static final Logger LOG = LoggerFactory.getLogger(TlsMismatchLog.class);

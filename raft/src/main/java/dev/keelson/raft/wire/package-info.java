@@ -1,7 +1,7 @@
 /**
  * Connections between members: frames over TCP, one connection for each direction, for Raft's messages and our own.
  *
- * <p>Enter at {@link dev.keelson.raft.wire.Links} (requests of this member) and {@link
+ * <p>Start at {@link dev.keelson.raft.wire.Links} (requests of this member) and {@link
  * dev.keelson.raft.wire.PeerListener} (requests of other members). Everything runs on one event loop, which is also the
  * replica's loop ({@link dev.keelson.raft.wire.NettyLoop}), so a message is handled on the thread that has read it. A
  * connection owns its open calls; when it breaks, they all fail.

@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
  * Applies committed commands on Ratis' applying thread, in the place where that thread waits for a commit. Ratis would
  * update two caches and build a response for a client that does not exist, for every entry on every member.
  *
- * <p>Ratis gets its thread back for everything else: other kinds of entries, its own commits, checkpoints, and the end.
+ * <p>Ratis gets its thread back for everything else: other kinds of entries, its own commits, checkpoints, and
+ * shutdown. {@link #signal} and {@link #committed} are thread-safe.
  */
 public final class ApplyLoop extends AwaitForSignal {
   private final RaftLog log;
@@ -33,7 +34,7 @@ public final class ApplyLoop extends AwaitForSignal {
     this.commands = commands;
   }
 
-  /** The commit index has advanced without Ratis' knowledge. Any thread. */
+  /** Wakes the applying thread after the commit index has advanced without Ratis' knowledge. */
   void committed() {
     LockSupport.unpark(thread);
   }

@@ -4,9 +4,12 @@ import java.util.function.BooleanSupplier;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.raftlog.RaftLog;
 
-/** What the direct path needs of a started Ratis server. A simulation provides it too. Any thread. */
+/**
+ * The operations of a started Ratis server that {@code LeaderAppends} and {@code LeaderCommits} need to bypass Ratis'
+ * client path ("the direct path"). A simulation implements it too. Thread-safe.
+ */
 public interface DirectLog {
-  /** Also the lock under which Ratis changes term, role and configuration. */
+  /** Returns the division, which is also the lock under which Ratis changes term, role and configuration. */
   RaftServer.Division division();
 
   RaftLog log();

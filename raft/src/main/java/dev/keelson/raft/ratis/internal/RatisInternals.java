@@ -36,9 +36,9 @@ import org.apache.ratis.util.function.CheckedConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All access to private fields and methods of Ratis. A member calls {@link #requireAll} first, and does not start if a
- * name is missing. An instance provides the direct path of a started server. Any thread, unless a method says
- * otherwise.
+ * Contains all access to private fields and methods of Ratis. A member calls {@link #requireAll} first, and does not
+ * start if a name is missing. An instance provides the direct path of a started server. Thread-safe, unless a method
+ * says otherwise.
  */
 public final class RatisInternals implements DirectLog {
   private static final String SERVER = "server.impl.RaftServerImpl";
@@ -277,7 +277,7 @@ public final class RatisInternals implements DirectLog {
   }
 
   /**
-   * Gives a new segment a {@link SegmentChannel}. The log worker only, before it writes its buffer.
+   * Gives a new segment a {@link SegmentChannel}. Only the log worker calls it, before it writes its buffer.
    *
    * @return false if the segment is the same as at the last call
    */

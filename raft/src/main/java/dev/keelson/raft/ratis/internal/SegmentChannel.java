@@ -9,12 +9,11 @@ import java.nio.channels.ReadableByteChannel;
 import java.nio.channels.WritableByteChannel;
 
 /**
- * The open segment of the log, as far as Ratis' writer uses it: append, force, truncate and close.
+ * Wraps the file of the open log segment. Only Ratis' log worker uses it, to append, force, truncate and close.
  *
  * <p>Ratis asks for the file's position and size before every entry. Since Linux 6.13, a write that follows such a
- * query gets a new modification time, and the inode can then cost fdatasync another disk write. This channel knows
- * both without a system call. It also preallocates in Ratis' place, with zeros, so that fdatasync has no blocks to
- * allocate.
+ * query gets a new modification time, and the inode can then cost fdatasync another disk write. This channel knows both
+ * without a system call. It also preallocates in Ratis' place, with zeros, so that fdatasync has no blocks to allocate.
  */
 final class SegmentChannel extends FileChannel {
   private static final int PREALLOCATED_BYTES = 1 << 20;
@@ -59,7 +58,7 @@ final class SegmentChannel extends FileChannel {
     return position;
   }
 
-  /** So large that Ratis never preallocates. */
+  /** Returns a size so large that Ratis never preallocates. */
   @Override
   public long size() {
     return Long.MAX_VALUE;

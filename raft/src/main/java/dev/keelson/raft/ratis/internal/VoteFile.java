@@ -9,7 +9,7 @@ import org.apache.ratis.server.storage.RaftStorageMetadataFile;
 
 /**
  * Saves the term and the vote. Ratis renames its new file over the old one even if writing it has failed, so an
- * election on a full disk would leave an empty file, and the member could not start again. Any thread.
+ * election on a full disk would leave an empty file, and the member could not start again. Thread-safe.
  */
 final class VoteFile implements RaftStorageMetadataFile {
   private final Path file;

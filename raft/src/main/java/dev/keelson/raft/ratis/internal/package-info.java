@@ -2,7 +2,7 @@
  * Replaces private parts of Ratis' server that cost a thread switch or a system call for every entry, or that can lose
  * data or the leadership.
  *
- * <p>Enter at {@link dev.keelson.raft.ratis.internal.RatisInternals}, which has all the reflection. {@link
+ * <p>Start at {@link dev.keelson.raft.ratis.internal.RatisInternals}, which has all the reflection. {@link
  * dev.keelson.raft.ratis.internal.ApplyLoop} runs on Ratis' applying thread, and {@link
  * dev.keelson.raft.ratis.internal.SegmentChannel} on its log worker.
  *

@@ -5,7 +5,7 @@ import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
 
 /**
- * Keeps a follower from confirming what its disk does not have yet. Loop-owned.
+ * Keeps a follower from confirming what its disk does not have yet. Only the replica's loop calls it.
  *
  * <p>A leader sends entries again when they are not answered in time, as when the follower's disk hangs. Ratis then
  * finds them in its memory, and confirms them at once.
@@ -15,8 +15,8 @@ final class AppendConfirmations {
       CompletableFuture.completedFuture(AppendEntriesReplyProto.getDefaultInstance());
 
   /**
-   * The answer to a request with entries. These reach the disk in order: what Ratis confirms at once is there as soon
-   * as the last append is that had to wait.
+   * Delays the response to an append until its entries are on disk. Entries are written in order, so an append that
+   * Ratis confirms at once only has to wait for the last append that was still being written.
    */
   CompletableFuture<AppendEntriesReplyProto> onDisk(CompletableFuture<AppendEntriesReplyProto> answer) {
     if (!answer.isDone()) {
@@ -29,8 +29,8 @@ final class AppendConfirmations {
   }
 
   /**
-   * Ratis can answer with the leader's commit index while the disk is behind it. Others would remember that, and take
-   * this member for an old copy of itself after a power cut ({@link OldCopyCheck}).
+   * Caps the commit index in a response. Ratis can report the leader's commit index while the disk is behind it. Others
+   * would remember that, and mistake this member's data for an old copy after a power cut ({@link OldCopyCheck}).
    *
    * @param committed how far this member has committed, which is on its disk
    */

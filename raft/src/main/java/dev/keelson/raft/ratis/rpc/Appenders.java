@@ -39,7 +39,8 @@ import org.apache.ratis.server.raftlog.RaftLogIOException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Ratis' threads that send entries to followers. Any thread.
+ * Tracks the leader's {@link PeerAppender}s, which send entries to one follower each. Thread-safe, unless a method says
+ * otherwise.
  *
  * <p>They are also used for heartbeats that confirm leadership, and for heartbeats right after a commit, which inform
  * followers immediately instead of half an election timeout later.
@@ -118,14 +119,14 @@ public final class Appenders implements Heartbeats {
     division.set(of);
   }
 
-  /** Entries up to {@code index} are committed. The loop knows that already if it has committed them itself. */
+  /** Makes the loop notify followers of a commit, unless the loop has made that commit itself. */
   public void committed(long index) {
     if (index > reviewed.get() && division().getInfo().isLeader()) {
       loop.post(this::reviewCommit);
     }
   }
 
-  /** A follower has forwarded proposals, and waits for their commit. The loop only. */
+  /** Expedites commit notices to a follower that has forwarded proposals. Only the replica's loop may call this. */
   public void forwardedBy(long memberId) {
     PeerAppender appender = current.get(MemberIds.of(memberId));
     if (appender != null) {
@@ -133,7 +134,7 @@ public final class Appenders implements Heartbeats {
     }
   }
 
-  /** The leader has appended an entry. The loop only. */
+  /** Sends a new entry to the followers. Only the replica's loop may call this. */
   void appended(LogEntryProto entry, TermIndex previous) {
     failpoints.accept(Failpoint.AFTER_LEADER_APPEND);
     for (PeerAppender appender : current.values()) {
@@ -162,12 +163,12 @@ public final class Appenders implements Heartbeats {
     });
   }
 
-  /** Those of these followers that have answered lately. */
+  /** Returns the given followers that have responded recently. */
   public Set<Long> answered(Set<Long> of, Duration lately) {
     return answering(of, lately).map(appender -> MemberIds.of(appender.getFollowerId())).collect(Collectors.toSet());
   }
 
-  /** The last entry that each of these has on disk, without those that have not answered lately. */
+  /** Returns the match indexes of the given followers that have responded recently. */
   public LongStream reached(Set<Long> of, Duration lately) {
     return answering(of, lately).mapToLong(appender -> appender.getFollower().getMatchIndex());
   }
@@ -178,7 +179,7 @@ public final class Appenders implements Heartbeats {
         .filter(appender -> appender.hasAnswered(lately));
   }
 
-  /** Runs {@code task} on the replica's loop, after what it does now. */
+  /** Runs {@code task} on the replica's loop, after its current work. */
   void soon(Runnable task) {
     loop.post(task);
   }
@@ -189,7 +190,7 @@ public final class Appenders implements Heartbeats {
     return appender != null && appender.isAside();
   }
 
-  /** The lowest index that a reachable follower lacks. */
+  /** Returns the lowest index that a reachable follower lacks. */
   public long needed() {
     return current.values().stream()
         .filter(appender -> appender.hasAnswered(PeerAppender.ANSWER_MAX))
@@ -197,7 +198,7 @@ public final class Appenders implements Heartbeats {
         .min().orElse(Long.MAX_VALUE);
   }
 
-  /** Up to where a follower is known to have the log. */
+  /** Returns the last index that a follower is known to have. */
   public OptionalLong matchIndex(long memberId) {
     PeerAppender appender = current.get(MemberIds.of(memberId));
     return appender != null && appender.isRunning()
@@ -206,9 +207,9 @@ public final class Appenders implements Heartbeats {
   }
 
   /**
-   * An entry that a follower needs could not be read. If the log is damaged, the follower would wait forever as long as
-   * this member leads, so another member must lead. Other failures are temporary, such as a log that has just been
-   * purged.
+   * Handles a failure to read an entry that a follower needs. If the log is damaged, the follower would wait forever as
+   * long as this member leads, so another member must lead. Other failures are temporary, such as a log that has just
+   * been purged.
    */
   void unreadable(RaftLogIOException failure) {
     for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
@@ -219,18 +220,17 @@ public final class Appenders implements Heartbeats {
     }
   }
 
-  /** Entries go to a follower. */
+  /** Counts an append sent to a follower. */
   void sent(PeerAppender appender, long number, long bytes) {
     traffic.sent(MemberIds.of(appender.getFollowerId()), number, bytes);
   }
 
-  /** Entries were received from the leader. */
+  /** Counts an append received from the leader. */
   void received(long bytes) {
     traffic.received(bytes);
     failpoints.accept(Failpoint.AFTER_FOLLOWER_APPEND);
   }
 
-  /** A follower has answered. */
   void replyReceived(PeerAppender appender, AppendEntriesReplyProto reply) {
     AppendResult result = reply.getResult();
     traffic.answered(

@@ -10,13 +10,13 @@ import java.util.function.LongSupplier;
 
 /**
  * Limits what a follower has received and not yet applied. Ratis keeps all of it in memory, and a leader with much to
- * send, as after a checkpoint, sends faster than a follower applies. So entries are confirmed later while there is too
- * much, and the leader, which sends only so many before the first is answered, waits.
+ * send, as after a checkpoint, sends faster than a follower applies. So the follower delays its confirmations while the
+ * backlog is full. That stops the leader, which limits its unconfirmed requests.
  *
- * <p>Loop-owned, except for {@link #advanced}.
+ * <p>Only the replica's loop calls it, except for {@link #advanced}.
  */
 public final class ApplyBacklog {
-  /** A few of the largest requests; those that the leader has under way come on top. */
+  /** The size of a few of the largest requests. Requests in flight can exceed it. */
   static final long BYTES_MAX = 16L << 20;
 
   private final Loop loop;
@@ -35,7 +35,7 @@ public final class ApplyBacklog {
   }
 
   /**
-   * Entries were received.
+   * Adds received entries to the backlog.
    *
    * @param last the index of the last one
    * @param commit how far this member knows the log to be committed
@@ -44,19 +44,19 @@ public final class ApplyBacklog {
   CompletableFuture<Void> received(long last, long size, LongSupplier commit) {
     loop.assertOwned();
     committed = commit;
-    if (unapplied.isEmpty() || last > unapplied.getLast().last()) { // otherwise they came again
+    if (unapplied.isEmpty() || last > unapplied.getLast().last()) { // otherwise they are duplicates
       unapplied.add(new Received(last, size));
       bytes += size;
     }
     if (space.isDone() && isFull()) {
       space = new CompletableFuture<>();
       awaited.set(true);
-      review(); // it may have advanced before that
+      review(); // the applied index may have advanced before the flag was set
     }
     return space;
   }
 
-  /** More has been applied. Any thread. */
+  /** Rechecks a full backlog after the applied index has advanced. */
   public void advanced() {
     if (awaited.get()) {
       loop.post(this::review);
@@ -70,7 +70,7 @@ public final class ApplyBacklog {
     }
   }
 
-  /** While nothing is left to be applied, only a confirmation can bring more: the leader commits by it. */
+  /** Never full while no committed entry waits, because the leader may need a confirmation to commit more. */
   private boolean isFull() {
     while (!unapplied.isEmpty() && unapplied.getFirst().last() <= applied.index()) {
       bytes -= unapplied.remove().bytes();

@@ -3,7 +3,7 @@ package dev.keelson.raft.ratis.rpc;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
-/** Stops Raft's messages in both directions while this member has stepped aside. Any thread. */
+/** Stops Raft's messages in both directions while this member has stepped aside. Thread-safe. */
 public final class AsideGate {
   /** Leaders of other releases compare this text. */
   private static final String REFUSAL = "this member has stepped aside";

@@ -15,7 +15,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tells a follower that needs purged entries that there is a checkpoint. The follower fetches it by itself, and
+ * Notifies a follower that needs purged entries that there is a checkpoint. The follower fetches it by itself, and
  * responds immediately with its progress. Called by the appender's thread.
  */
 final class CheckpointOffer {

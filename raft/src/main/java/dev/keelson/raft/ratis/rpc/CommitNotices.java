@@ -8,14 +8,14 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Decides when a follower gets a commit notice: a heartbeat with the commit index that needs no response. If one is
- * lost, the next regular heartbeat repeats it. Loop-owned, except for {@link #carried}.
+ * lost, the next regular heartbeat repeats it. Only the replica's loop calls it, except for {@link #carried}.
  *
  * <p>While entries follow each other closely, and neither a request nor a watcher waits at the follower, the next entry
  * carries the index instead. If none comes, the notice is sent after {@link #DELAY}.
  */
 final class CommitNotices {
   static final Duration DELAY = Duration.ofMillis(4);
-  /** So many entries in a row must follow a commit within the delay. A single write is never delayed. */
+  /** The number of consecutive entries, each within {@link #DELAY} of a commit, before notices are delayed. */
   static final int STREAK = 8;
 
   private final Loop loop;
@@ -34,15 +34,12 @@ final class CommitNotices {
     this.send = send;
   }
 
-  /** A request has been sent by which the follower can commit up to {@code index}. Any thread. */
+  /** Records that a request has already given the follower this commit index. */
   void carried(long index) {
     known.accumulateAndGet(index, Math::max);
   }
 
-  /**
-   * The commit index, or what the follower has on disk, may have advanced. For a follower that lacks the entries, this
-   * is called again when it confirms them.
-   */
+  /** Sends or schedules a notice if the follower has all committed entries. Called when either index may advance. */
   void review(long commitIndex, long matchIndex) {
     if (commitIndex > committed) {
       committed = commitIndex;
@@ -62,7 +59,7 @@ final class CommitNotices {
     }
   }
 
-  /** A new entry has been sent. */
+  /** Records that an entry was sent, and cancels a delayed notice that it has made unnecessary. */
   void appended() {
     streak = time.monotonicNanos() - committedNanos < DELAY.toNanos() ? Math.min(streak + 1, STREAK) : 0;
     if (timer != null && known.get() >= due) {
@@ -71,7 +68,7 @@ final class CommitNotices {
     }
   }
 
-  /** Something at the follower waits for a commit: this notice and the next ones are not delayed. */
+  /** Sends this notice and the next ones without delay, because a request at the follower waits for a commit. */
   void expedite() {
     streak = 0;
     sendDue();

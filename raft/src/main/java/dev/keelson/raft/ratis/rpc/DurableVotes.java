@@ -5,11 +5,11 @@ import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 
 /**
- * Lets no vote leave this member before it is on disk. Ratis renames a new file over the old one and does not force the
- * directory, so after a power cut a member could vote a second time in one term. Any thread.
+ * Syncs a vote to disk before it is sent. Ratis renames a new file over the old one and does not force the directory,
+ * so after a power cut a member could vote a second time in one term. Thread-safe.
  */
 record DurableVotes(Directory directory) {
-  /** Where the file with the vote is. */
+  /** The directory of the vote file. */
   @FunctionalInterface
   interface Directory {
     void force() throws IOException;
@@ -21,7 +21,7 @@ record DurableVotes(Directory directory) {
     RequestVoteReplyProto ask(RequestVoteRequestProto request) throws IOException;
   }
 
-  /** Asks another member. A candidate has voted for itself by then. */
+  /** Requests another member's vote, after syncing the candidate's vote for itself. */
   RequestVoteReplyProto request(RequestVoteRequestProto request, Voter other) throws IOException {
     if (!request.getPreVote()) {
       directory.force();

@@ -23,7 +23,7 @@ import org.apache.ratis.util.ProtoUtils;
 final class ElectionGate {
   private ElectionGate() {}
 
-  /** The request as this member has to take it. */
+  /** Returns the request with the "initializing" flag that fits this member's configuration. */
   static AppendEntriesRequestProto judge(RaftServer server, AppendEntriesRequestProto request) throws IOException {
     RaftGroupId group = ProtoUtils.toRaftGroupId(request.getServerRequest().getRaftGroupId());
     RaftServer.Division self = server.getDivision(group);
@@ -40,8 +40,8 @@ final class ElectionGate {
   }
 
   /**
-   * For the leader, when a follower has answered: a learner that is in the configuration is no newcomer any more. As
-   * long as Ratis takes it for one, the next newcomer that does not come in time costs the learner its appends as well.
+   * Marks a responding follower as caught up if it is in the leader's configuration. Otherwise Ratis treats a learner
+   * as new forever, and stops its appends too when adding another member times out.
    */
   static void settle(RaftServer.Division leader, LeaderState state, FollowerInfo follower) {
     if (state.isFollowerBootstrapping(follower)

@@ -14,13 +14,13 @@ import org.apache.ratis.server.raftlog.RaftLogIOException;
  * @param unreadable gets the exception if an entry cannot be read
  */
 public record EntryReader(RaftLog log, Consumer<RaftLogIOException> unreadable) {
-  /** In one request: as many as a follower's log can queue, so that its loop does not have to wait. */
+  /** The most entries in one request. They must fit into the follower's log queue, or its loop would block. */
   public static final int ENTRIES_MAX = RaftServerConfigKeys.Log.QUEUE_ELEMENT_LIMIT_DEFAULT / 2;
 
   /** Bytes of entries in one request, unless a single one is longer. */
   private static final int BYTES_MAX = 4 << 20;
 
-  /** The entries from {@code first} on: at least one, of any length, if there is any. */
+  /** Returns the entries from {@code first} on. The size limit does not apply to the first. */
   List<LogEntryProto> from(long first) throws RaftLogIOException {
     List<LogEntryProto> entries = new ArrayList<>();
     long end = Math.min(log.getNextIndex(), first + ENTRIES_MAX);

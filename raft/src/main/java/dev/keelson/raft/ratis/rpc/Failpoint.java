@@ -1,6 +1,6 @@
 package dev.keelson.raft.ratis.rpc;
 
-/** The places at which tests delay or crash a member. A running product does nothing there. */
+/** The places at which tests delay or crash a member. They have no effect in production. */
 public enum Failpoint {
   /** The leader has an entry in its log, and has not sent it. */
   AFTER_LEADER_APPEND,

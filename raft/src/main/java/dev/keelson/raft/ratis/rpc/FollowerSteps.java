@@ -13,8 +13,8 @@ import org.apache.ratis.util.function.CheckedSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Executes the last step of appends and heartbeats on a follower on the replica's loop, which has received the request
- * and sends the response.
+ * Runs the last step of a follower's appends and heartbeats on the replica's loop, which receives the request and sends
+ * the response. Thread-safe, except for {@link #take}.
  *
  * <p>Ratis uses a thread pool for it, and has no setting to change that. The step never waits, so the pool only adds
  * thread switches: one for a heartbeat, two for an append. This executor therefore replaces the pool inside Ratis'
@@ -28,7 +28,7 @@ public final class FollowerSteps {
     this.loop = loop;
   }
 
-  /** Takes a request in. The loop only. */
+  /** Passes a request to Ratis, and runs the tasks that it submits inline. Only the replica's loop may call this. */
   <T, X extends Throwable> T take(CheckedSupplier<T, X> request) throws X {
     taking.set(Thread.currentThread());
     try {

@@ -24,12 +24,12 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The direct path on the leader: appends entries to Ratis' log and sends them, without the bookkeeping that Ratis does
- * for its clients. {@link #append} runs on the replica's loop, all else on any thread.
+ * for its clients. {@link #append} runs on the replica's loop; the rest is thread-safe.
  */
 public final class LeaderAppends implements LeaderLog {
   private static final Logger LOG = LoggerFactory.getLogger(LeaderAppends.class);
   private static final Appending REFUSED = new Appending(false, CompletableFuture.completedFuture(null));
-  /** Its proposals are not sent again in this term. */
+  /** The result for a dropped entry. It counts as appended, so its proposals are not sent again in this term. */
   private static final Appending GIVEN_UP = new Appending(true, CompletableFuture.completedFuture(null));
 
   private final LeaderCommits commits;
@@ -95,7 +95,7 @@ public final class LeaderAppends implements LeaderLog {
     return new Appending(true, settled);
   }
 
-  /** The applying thread has come to {@code index}. */
+  /** Completes the futures of the entries up to {@code index}. */
   public void applied(long index) {
     for (Unapplied first = unapplied.peek(); first != null && first.index <= index; first = unapplied.peek()) {
       unapplied.remove(first);
@@ -103,7 +103,7 @@ public final class LeaderAppends implements LeaderLog {
     }
   }
 
-  /** This member's role or term has changed, so its entries may never be applied. */
+  /** Completes all futures, because after a change of role or term the entries may never be applied. */
   public void roleChanged() {
     applied(Long.MAX_VALUE);
   }
@@ -114,7 +114,7 @@ public final class LeaderAppends implements LeaderLog {
     Started now = started.get();
     if (now != null) {
       synchronized (now.ratis.division()) {
-        commits.leaveToRatis(); // which waits for the successor's response
+        commits.leaveToRatis(); // Ratis' transfer waits for the successor's response
       }
     }
     return CompletableFuture.completedFuture(transfer).thenCompose(Supplier::get)

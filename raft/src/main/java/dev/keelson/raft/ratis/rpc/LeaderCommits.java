@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Advances the leader's commit index on the thread that completes a majority: the loop with a follower's response, or
- * the log worker after its fsync. Ratis would wake another thread for each of these. Any thread.
+ * the log worker after its fsync. Ratis would wake another thread for each of these. Thread-safe.
  *
  * <p>It commits only commands that were appended while the configuration was committed and not joint. Everything after
  * the last of these is left to Ratis, which has more to do when it commits a configuration.
@@ -37,7 +37,7 @@ final class LeaderCommits {
     this.failpoints = failpoints;
   }
 
-  /** The leader has appended commands. Under Ratis' lock. */
+  /** Extends the range to a new entry with commands. The caller holds Ratis' lock. */
   void appended(DirectLog ratis, long term, long index) {
     RaftConfiguration now = ratis.division().getRaftConf();
     Range before = range.get();
@@ -48,18 +48,18 @@ final class LeaderCommits {
     }
   }
 
-  /** Until the next append. Under Ratis' lock. */
+  /** Leaves commits to Ratis until the next append. The caller holds Ratis' lock. */
   void leaveToRatis() {
     range.set(null);
   }
 
-  /** A follower has confirmed entries up to {@code match}. False if Ratis must be notified. */
+  /** Commits what it can after a follower's confirmation. Returns false if Ratis must be notified instead. */
   boolean confirmed(long term, long match) {
     Range now = range.get();
     return now != null && now.term == term && match <= now.last && advance(now);
   }
 
-  /** More of the log is on this member's disk. False if Ratis must be notified. */
+  /** Commits what it can after a local fsync. Returns false if Ratis must be notified instead. */
   boolean flushed() {
     Range now = range.get();
     return now != null && now.ratis.log().getFlushIndex() <= now.last && advance(now);

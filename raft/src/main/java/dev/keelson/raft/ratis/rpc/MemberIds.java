@@ -11,7 +11,7 @@ public final class MemberIds {
     return RaftPeerId.valueOf(Long.toHexString(memberId));
   }
 
-  /** 0 for none. */
+  /** Returns 0 for null. */
   public static long of(@Nullable RaftPeerId peer) {
     return peer == null ? 0 : Long.parseUnsignedLong(peer.toString(), 16);
   }

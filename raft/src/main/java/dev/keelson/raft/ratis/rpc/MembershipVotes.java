@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Ratis refuses to vote until the member's own configuration names both it and the candidate as voters. Only a
  * leader can send that configuration, so a cluster that needs the vote would never elect one. Decision 0007 explains
- * why voting is safe. Any thread; Ratis' lock guards the term and the vote.
+ * why voting is safe. Thread-safe; Ratis' lock guards the term and the vote.
  */
 final class MembershipVotes {
   private static final Logger LOG = LoggerFactory.getLogger(MembershipVotes.class);
@@ -87,7 +87,7 @@ final class MembershipVotes {
             < self.properties().minRpcTimeoutMs();
   }
 
-  /** Is empty for a member without data. It is never needed, because a member catches up before it gets a vote. */
+  /** Returns empty for a member without data. Its vote is never needed: a member catches up before it gets one. */
   private static Optional<TermIndex> lastEntry(RaftServer.Division self) {
     return Optional.ofNullable(self.getRaftLog().getLastEntryTermIndex())
         .or(() -> Optional.ofNullable(self.getStateMachine().getLatestSnapshot()).map(SnapshotInfo::getTermIndex));

@@ -9,7 +9,7 @@ import org.apache.ratis.protocol.RaftPeerId;
 /**
  * Detects that this member has lost entries, because an old copy of its disk was restored or the disk lost synced
  * writes. The other members rely on its earlier acknowledgements. They know its last commit index, which the leader
- * includes in heartbeats. Loop-owned.
+ * includes in heartbeats. Only the replica's loop calls it.
  */
 public final class OldCopyCheck {
   private final long selfId;

@@ -5,13 +5,12 @@ import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.util.Timestamp;
 
 /**
- * A request to a follower.
+ * A request to a follower that has no response yet.
  *
- * @param firstIndex of the entries that went; empty for a heartbeat
+ * @param firstIndex the index of its first entry; empty for a heartbeat
  * @param at when it was sent
  */
 record OpenRequest(long call, OptionalLong firstIndex, Timestamp at) {
-  /** One that is being sent. */
   static OpenRequest of(AppendEntriesRequestProto request) {
     OptionalLong first = request.getEntriesCount() == 0
         ? OptionalLong.empty() : OptionalLong.of(request.getEntries(0).getIndex());

@@ -6,17 +6,16 @@ import java.util.OptionalLong;
 
 /** The requests to one follower that have no response yet, and their limit. Guarded by the lock of its appender. */
 final class OpenRequests {
-  /** With entries. */
   private static final int APPENDS_MAX = 8;
 
-  /** Without entries: a follower that answers none of so many is not asked more. */
+  /** The most unanswered heartbeats. */
   private static final int BEATS_MAX = 64;
 
   private final Map<Long, OpenRequest> open = new HashMap<>();
   private int appends;
   private boolean answered;
 
-  /** How many have entries. */
+  /** Returns the number of open requests with entries. */
   int appends() {
     return appends;
   }
@@ -53,14 +52,14 @@ final class OpenRequests {
     }
   }
 
-  /** Answers to these say nothing more. */
+  /** Forgets all open requests, so that their responses are ignored. */
   void forget() {
     open.clear();
     appends = 0;
   }
 
   /**
-   * The connection broke.
+   * Forgets all open requests after the connection broke.
    *
    * @return the first entry that may not have arrived; empty if there is none
    */

@@ -10,7 +10,7 @@ import org.apache.ratis.server.raftlog.LogEntryHeader;
 import org.apache.ratis.server.raftlog.RaftLog;
 
 /**
- * Keeps a follower's configuration equal to the last one in its log. The loop only.
+ * Keeps a follower's configuration equal to the last one in its log. Only the replica's loop calls it.
  *
  * <p>Ratis forgets the configurations among entries that replace others, and those after entries that are sent again.
  * The member would count the votes of an outdated set of voters. Appending such an entry once more restores it, and

@@ -42,13 +42,13 @@ final class PeerAppender extends LogAppenderBase {
   /** Entries within this distance of the end of the log are in memory. */
   private static final int ENTRIES_NEW_MAX = 2 * Limits.ENTRIES_IN_FLIGHT_MAX;
 
-  /** A follower that has not answered a request for so long is tried on a new connection. */
+  /** The timeout of a heartbeat, after which the connection is replaced. */
   static final Duration ANSWER_MAX = Duration.ofSeconds(3);
 
-  /** Entries are confirmed once they are on disk and the follower has memory; heartbeats show that it is alive. */
+  /** The timeout of an append. It is long, because the follower waits for its disk and for free memory. */
   private static final Duration CONFIRMATION_MAX = Duration.ofSeconds(30);
 
-  /** Before asking again a follower that cannot be reached, or that is fetching a checkpoint. */
+  /** The delay before retrying a follower that is unreachable or is fetching a checkpoint. */
   private static final long PAUSE_MILLIS = 100;
   /** How old the follower's knowledge of the other members' commit indexes may be, for {@link OldCopyCheck}. */
   private static final long COMPLETE_EVERY_MILLIS = 1_000;
@@ -125,7 +125,7 @@ final class PeerAppender extends LogAppenderBase {
   }
 
   /**
-   * The first entry of the log, if the follower cannot continue without a checkpoint. Ratis also wants one for a
+   * Returns the first entry of the log if the follower cannot continue without a checkpoint. Ratis also wants one for a
    * follower whose state ends just before that entry. Such a follower declines, and would be asked again for ever.
    */
   private @Nullable TermIndex checkpointNeededBefore() {
@@ -136,16 +136,15 @@ final class PeerAppender extends LogAppenderBase {
     return continues ? null : first;
   }
 
-  /** Such an entry can be sent although the log no longer has the one before it. */
+  /** Whether the entry directly follows the follower's checkpoint, and so can be sent without its predecessor. */
   private boolean followsCheckpoint(long index) {
     return index == getFollower().getSnapshotIndex() + 1;
   }
 
   /**
-   * There may be something to send. New entries are sent by the replica's loop, which has just appended them or has
-   * received the response that allows more: waking this appender's own thread would take two more thread switches. That
-   * thread only handles what may block: a follower that is behind, whose entries come from the disk, or one that cannot
-   * be reached.
+   * Sends pending entries. New entries are sent by the replica's loop, which has just appended them or has received the
+   * response that allows more: waking this appender's own thread would take two more thread switches. That thread only
+   * handles what may block: a follower that is behind, whose entries come from the disk, or one that cannot be reached.
    */
   @Override
   public void notifyLogAppender() {
@@ -160,7 +159,7 @@ final class PeerAppender extends LogAppenderBase {
     } // otherwise it was a commit, which {@link Appenders#committed} handles
   }
 
-  /** The leader has appended an entry. A follower that has been sent all earlier ones gets it now. The loop only. */
+  /** Sends a new entry at once if the follower has been sent all earlier ones. Only the replica's loop calls it. */
   void appended(LogEntryProto entry, TermIndex previous) {
     if (entry.getTerm() != term || !isRunning()) {
       return;
@@ -182,7 +181,7 @@ final class PeerAppender extends LogAppenderBase {
     return request != null;
   }
 
-  /** What this follower has confirmed to the leader of {@code of}; -1 if this appender is from another term. */
+  /** Returns the last index that the follower has confirmed in that term; -1 if this appender is from another term. */
   long matchIndex(long of) {
     return of == term ? getFollower().getMatchIndex() : RaftLog.INVALID_LOG_INDEX;
   }
@@ -215,9 +214,9 @@ final class PeerAppender extends LogAppenderBase {
   }
 
   /**
-   * Whether the follower has answered a request lately. Any thread.
+   * Whether the follower has responded recently. Thread-safe.
    *
-   * <p>A connection says little: the system accepts it for a process that is frozen.
+   * <p>An open connection proves little, because the kernel accepts it for a process that is frozen.
    */
   boolean hasAnswered(Duration lately) {
     return isRunning() && getFollower().getLastRpcResponseTime().elapsedTimeMs() < lately.toMillis();
@@ -227,7 +226,7 @@ final class PeerAppender extends LogAppenderBase {
     return aside && isRunning();
   }
 
-  /** A heartbeat at once. Any thread. */
+  /** Sends a heartbeat at once. Thread-safe. */
   void beat() {
     if (aside || !isRunning() || !link.isUsable()) {
       return;
@@ -264,7 +263,7 @@ final class PeerAppender extends LogAppenderBase {
     }
   }
 
-  /** An additional heartbeat. Regular ones are never brief. */
+  /** Builds an additional heartbeat, which can be {@link #brief}, unlike a regular one. */
   private synchronized @Nullable AppendEntriesRequestProto nextHeartbeat() throws RaftLogIOException {
     TermIndex confirmed = mayBeBrief() ? getRaftLog().getTermIndex(getFollower().getMatchIndex()) : null;
     return confirmed == null ? newAppendEntriesRequest(nextCall++, true) : brief(List.of(), confirmed, nextCall++);
@@ -277,8 +276,8 @@ final class PeerAppender extends LogAppenderBase {
   }
 
   /**
-   * A request without the commit indexes of all members. Null if the term has ended: what was read from the log
-   * may then be another leader's.
+   * Builds a request without the commit indexes of all members. Returns null if the term has ended: what was read from
+   * the log may then be another leader's.
    */
   private @Nullable AppendEntriesRequestProto brief(List<LogEntryProto> entries, TermIndex previous, long call) {
     AppendEntriesRequestProto request = AppendEntriesRequestProto.newBuilder()
@@ -311,7 +310,7 @@ final class PeerAppender extends LogAppenderBase {
         : getLeaderState().newAppendEntriesRequestProto(getFollower(), List.of(), confirmed, call);
   }
 
-  /** As many entries as a request can hold, but one at least; null if there is none or the log begins later. */
+  /** Builds a request with as many entries as fit. Returns null if there are none, or they have been purged. */
   private @Nullable AppendEntriesRequestProto nextEntries(long call) throws RaftLogIOException {
     long first = getFollower().getNextIndex();
     TermIndex previous = getPrevious(first);
@@ -444,7 +443,7 @@ final class PeerAppender extends LogAppenderBase {
     getFollower().setNextIndex(next);
   }
 
-  /** The connection broke: whatever has not been answered is sent again, from the first entry on. */
+  /** Resends all unconfirmed entries after the connection broke. */
   private synchronized void lost(OpenRequest sent) {
     if (open.has(sent)) {
       open.lost().ifPresent(index -> getFollower().computeNextIndex(

@@ -51,7 +51,7 @@ import org.apache.ratis.thirdparty.com.google.protobuf.Parser;
  * replica's loop receives them, and starts a thread for each one that may block.
  */
 public final class PeerRpc implements RaftServerRpc {
-  /** As long as Ratis waits for an answer with its own transports. */
+  /** The request timeout, which is that of Ratis' own transports. */
   private static final Duration ANSWER_MAX = Duration.ofSeconds(3);
 
   private final Parts parts;
@@ -94,7 +94,7 @@ public final class PeerRpc implements RaftServerRpc {
 
     @Override
     public LogAppender newLogAppender(RaftServer.Division division, LeaderState state, FollowerInfo follower) {
-      // It must not throw: Ratis would be left with a leader that has no way to lead.
+      // It must not throw: Ratis would be left with a leader that has no appender.
       return parts.appenders.add(division, state, follower, parts.links.toNamed(MemberIds.of(follower.getId())));
     }
   }
@@ -186,7 +186,7 @@ public final class PeerRpc implements RaftServerRpc {
 
   /**
    * Requests are rejected until the member knows that it has not lost acknowledged entries, and until Ratis runs,
-   * because a request during its start would prevent it. On the loop.
+   * because a request during its start would make the start fail.
    */
   private <Q> CompletableFuture<Payload> handle(Parser<Q> parser, byte[] bytes, Function<Q, RaftRpcRequestProto> head,
       Function<Q, CompletableFuture<Payload>> handler) {
@@ -205,7 +205,7 @@ public final class PeerRpc implements RaftServerRpc {
     }
   }
 
-  /** On the loop: entries are put into the log's queue, and the log's thread answers once they are on disk. */
+  /** Queues the entries for the log, on the loop. The response follows once they are on disk. */
   private CompletableFuture<Payload> append(RaftServer server, AppendEntriesRequestProto request, int bytes) {
     try {
       RaftServer.Division self = parts.appenders.division();
@@ -226,13 +226,13 @@ public final class PeerRpc implements RaftServerRpc {
     }
   }
 
-  /** The answer to a request with entries, once they are on disk and this member has memory for more. */
+  /** Delays the response to an append until its entries are on disk and this member has memory for more. */
   private CompletableFuture<AppendEntriesReplyProto> confirmed(RaftServer.Division self,
       AppendEntriesRequestProto request, int bytes, CompletableFuture<AppendEntriesReplyProto> answer) {
     parts.appenders.received(bytes);
     long last = request.getEntries(request.getEntriesCount() - 1).getIndex();
     if (answer.isDone() && (answer.isCompletedExceptionally() || answer.join().getResult() != AppendResult.SUCCESS)) {
-      return answer; // no entry was taken in, and earlier ones are still to come
+      return answer; // the request was rejected, so its entries must not enter the backlog
     }
     CompletableFuture<Void> space = parts.backlog.received(last, bytes, self.getRaftLog()::getLastCommittedIndex);
     CompletableFuture<AppendEntriesReplyProto> written = confirmations.onDisk(answer);
@@ -241,12 +241,12 @@ public final class PeerRpc implements RaftServerRpc {
         : CompletableFuture.completedFuture(reply));
   }
 
-  /** In the log or, when that begins later, in the state. */
+  /** Returns the last index in the log or the state. */
   private static long last(RaftServer.Division self) {
     return Math.max(self.getRaftLog().getNextIndex() - 1, self.getInfo().getLastAppliedIndex());
   }
 
-  /** What one of Ratis' blocking methods does, on a thread of its own: it may wait for the disk. */
+  /** Runs one of Ratis' blocking methods on a new thread, because it may wait for the disk. */
   private static CompletableFuture<Payload> runBlocking(Blocking<? extends MessageLite> method) {
     CompletableFuture<Payload> answer = new CompletableFuture<>();
     Threads.start("raft-peer", () -> {

@@ -11,7 +11,7 @@ import org.apache.ratis.thirdparty.com.google.protobuf.MessageLite;
 import org.apache.ratis.thirdparty.com.google.protobuf.Parser;
 import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
 
-/** Encodes and decodes Raft's messages of Ratis, without copying the entries. */
+/** Encodes and decodes Ratis' messages without copying the entries. */
 final class RaftMessages {
   private RaftMessages() {}
 
@@ -36,7 +36,7 @@ final class RaftMessages {
     };
   }
 
-  /** {@code bytes} belong to the message from now on. */
+  /** The message takes ownership of {@code bytes}. */
   static <T> T parse(Parser<T> parser, byte[] bytes) throws InvalidProtocolBufferException {
     CodedInputStream in = UnsafeByteOperations.unsafeWrap(bytes).newCodedInput();
     in.enableAliasing(true);

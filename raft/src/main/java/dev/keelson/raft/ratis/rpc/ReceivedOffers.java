@@ -9,17 +9,17 @@ import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.util.function.CheckedFunction;
 
 /**
- * Passes a leader's {@linkplain CheckpointOffer offers} to Ratis so that only one thread writes the configuration
- * file. Ratis writes it for each offer and for each applied change of members, through one temporary file and without
- * a lock. A refused offer is repeated by the leader. Any thread.
+ * Passes a leader's {@linkplain CheckpointOffer offers} to Ratis so that only one thread writes the configuration file.
+ * Ratis writes it for each offer and for each applied change of members, through one temporary file and without a lock.
+ * A refused offer is repeated by the leader. Thread-safe.
  */
 final class ReceivedOffers {
   /**
-   * What an offer is compared with.
+   * This member's state, against which an offer is checked.
    *
    * @param isApplying whether committed entries are still to be applied
-   * @param configurationIndex of the configuration that Ratis uses
-   * @param configurationTerm of that configuration's entry, or 0 if the log does not have it
+   * @param configurationIndex the index of the configuration that Ratis uses
+   * @param configurationTerm the term of that configuration's entry, or 0 if the log does not have it
    */
   record Member(long term, long commitIndex, boolean isApplying, long configurationIndex, long configurationTerm) {
     static Member of(RaftServer.Division self) {
@@ -42,7 +42,7 @@ final class ReceivedOffers {
     this.member = member;
   }
 
-  /** If so, the member must take no entries: one of them may be a change of members. */
+  /** Whether an offer is being saved. Entries must be refused meanwhile, because one may change the configuration. */
   boolean isSaving() {
     return saving.get();
   }
@@ -71,8 +71,8 @@ final class ReceivedOffers {
   }
 
   /**
-   * Ratis takes the configuration of any offer, even from a former leader, and forgets all later ones. It may forget
-   * only those that an earlier leader has left uncommitted.
+   * Whether the offer's configuration is outdated. Ratis takes the configuration of any offer, even from a former
+   * leader, and forgets all later ones. It may forget only those that an earlier leader has left uncommitted.
    */
   private boolean isLate(InstallSnapshotRequestProto offer, Member self) {
     long inUse = self.configurationIndex();

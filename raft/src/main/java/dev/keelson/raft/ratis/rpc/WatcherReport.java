@@ -4,7 +4,7 @@ import java.util.function.BooleanSupplier;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.thirdparty.com.google.protobuf.UnknownFieldSet;
 
-/** Tells the leader whether a follower has watchers, for {@link CommitNotices}. Any thread. */
+/** Reports to the leader whether a follower has watchers, for {@link CommitNotices}. Thread-safe. */
 public final class WatcherReport {
   /** Marks a response of a member without watchers. Ratis has no field 100, and earlier releases ignore it. */
   private static final int UNWATCHED_FIELD = 100;
