@@ -8,7 +8,7 @@ import java.util.OptionalLong;
 
 /** Is notified of changes on the applying thread, after readers can see them. Must not block. */
 public interface CommitListener {
-  /** Commits of consecutive revisions, in order. */
+  /** Receives commits of consecutive revisions, in order. */
   default void committed(List<Commit> commits) {}
 
   /**
@@ -20,7 +20,7 @@ public interface CommitListener {
   /** History below {@code revision} is no longer readable. */
   default void compacted(long revision) {}
 
-  /** A lease was granted, revoked or checkpointed; the arguments are as in the command. */
+  /** A lease was granted; the arguments are as in the command. */
   default void leaseGranted(long id, long ttlSeconds) {}
 
   default void leaseRevoked(long id) {}
@@ -35,9 +35,9 @@ public interface CommitListener {
   default void authChanged(AuthState now) {}
 
   /**
-   * The v2 API's tree has changed, index after index.
+   * The v2 API's tree has changed at consecutive indexes.
    *
-   * @param firstExpiration when the first of the nodes ends that were given an end
+   * @param firstExpiration the earliest expiration time that these changes have set
    */
   default void treeChanged(List<TreeChange> changes, OptionalLong firstExpiration) {}
 }

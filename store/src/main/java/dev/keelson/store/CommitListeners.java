@@ -7,11 +7,11 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** Passes the store's notifications on to several listeners, one after the other. */
+/** Passes the store's notifications on to several listeners, in order. Thread-safe. */
 public final class CommitListeners implements CommitListener {
   private final List<CommitListener> listeners = new CopyOnWriteArrayList<>();
 
-  /** Before entries are applied. A listener is built from the open store, so the store cannot be opened with it. */
+  /** Adds a listener, before entries are applied. Listeners need the open store, so they cannot be passed to it. */
   public void add(CommitListener listener) {
     listeners.add(listener);
   }

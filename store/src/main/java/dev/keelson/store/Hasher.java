@@ -10,7 +10,7 @@ import java.util.Arrays;
 import java.util.zip.CRC32C;
 
 /**
- * Computes the hash of the history up to a revision (HashKV).
+ * Computes the hash of the history up to a revision (HashKV). An instance lives for one call.
  *
  * <p>For each key, in key order, it includes every version that is visible at some revision between the last compaction
  * and the given one, together with the stamp of the change that superseded it, if that change was not later. Versions
@@ -72,7 +72,7 @@ final class Hasher {
     crc.update(stamp.clear().putLong(later ? 0 : supersededBy).putInt(later ? 0 : sub).flip());
   }
 
-  /** With its length, so that no two lists of fields give the same bytes. */
+  /** Hashes a field with its length, so that different lists of fields never give the same bytes. */
   private void update(byte[] field) {
     crc.update(stamp.clear().putLong(field.length).flip());
     crc.update(field);

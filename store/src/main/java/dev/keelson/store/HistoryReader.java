@@ -19,7 +19,8 @@ import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads past events from their rows, each with the version that it created. Reads one page, then must be closed.
+ * Reads past events from their rows, each with the version that it created. One thread reads one page, and then closes
+ * it.
  *
  * <p>All history look-ups share one cursor: opening one for each event would cost more than the look-up.
  */
@@ -45,7 +46,7 @@ final class HistoryReader implements AutoCloseable {
     history.close();
   }
 
-  /** Whole revisions from {@code from} on, until {@code bytesMax} is reached or enough events were looked at. */
+  /** Returns whole revisions from {@code from} on, until {@code bytesMax} or the limit of scanned events is reached. */
   HistoryPage page(long from, int bytesMax) {
     if (isLeftBehind(from)) {
       return new HistoryPage(List.of(), from + 1, true);
@@ -126,8 +127,8 @@ final class HistoryReader implements AutoCloseable {
   }
 
   /**
-   * The version that the event made: the current one, or the first that was superseded after it. Null when it was
-   * superseded by the revision up to which history is compacted, its own: no reader sees it any more.
+   * Returns the version that the event created: the current one, or the first that was superseded after it. Returns
+   * null if history is compacted to the event's revision, and that revision also superseded the version.
    */
   private @Nullable KeyValue made(EventRow event) {
     byte[] current = image.reading().get(RowKey.current(event.key()));
@@ -155,7 +156,7 @@ final class HistoryReader implements AutoCloseable {
     return version.sub() == event.sub() && version.modRevision() == event.revision();
   }
 
-  /** The version that was visible one revision earlier, if it is not compacted and fits into memory. */
+  /** Returns the version that was visible one revision earlier, if it is not compacted and fits into memory. */
   private Optional<KeyValue> before(EventRow event) {
     long earlier = event.revision() - 1;
     if (earlier < image.state().compactedTo() || previousBytes >= Limits.HISTORY_PREVIOUS_BYTES_MAX) {
@@ -168,7 +169,7 @@ final class HistoryReader implements AutoCloseable {
         : Optional.empty();
   }
 
-  /** The first version of {@code key} that was superseded at ({@code revision}, {@code sub}) or later. */
+  /** Returns the first version of {@code key} that was superseded at ({@code revision}, {@code sub}) or later. */
   private @Nullable Version supersededFrom(Bytes key, long revision, int sub) {
     history.seek(RowKey.history(key, revision, sub));
     return history.valid() && RowKey.historyKey(history.key(0)).equals(key)

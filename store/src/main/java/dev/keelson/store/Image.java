@@ -14,7 +14,7 @@ record Image(OpenState live, Reading reading, StateRow state, TreeState tree) {
     return new Image(live, live.engine().snapshot(), live.applier().state(), live.applier().treeState());
   }
 
-  /** The same state or a newer one, without the rows that were removed in the background since. Any thread. */
+  /** Takes a new snapshot, which no longer pins the rows that were removed in the background. Thread-safe. */
   Image renewed() {
     Reading renewed = live.engine().snapshot();
     byte[] row = renewed.get(StateRow.rowKey());
@@ -31,7 +31,7 @@ record Image(OpenState live, Reading reading, StateRow state, TreeState tree) {
     reading.close();
   }
 
-  /** The keys at {@code revision}, which must be readable; 0 or less = now. */
+  /** Returns the keys at {@code revision}, which must be readable. 0 or less means the current revision. */
   KeySpace keysAt(long revision) {
     boolean isOlder = revision > 0 && revision < state.revision();
     KeySpace keys = isOlder ? new OlderKeys(reading, revision) : new NewestKeys(reading, state.keyCount());

@@ -29,7 +29,7 @@ final class LongEntries {
     this.home = home;
   }
 
-  /** For entries that are applied to that engine, which is the live one by then. */
+  /** Returns the callbacks for an engine, which must be the live one when they run. */
   Parts on(Engine engine) {
     return new Parts() {
       private Path before = engine.directory();
@@ -90,7 +90,7 @@ final class LongEntries {
     }
   }
 
-  /** What reads the rows as the applying thread leaves them. */
+  /** An action that copies the rows which the applying thread has written. */
   @FunctionalInterface
   interface Copying<T> {
     T copy() throws IOException;

@@ -31,19 +31,19 @@ record OpenState(Engine engine, CommandApplier applier, Compactor compactor, Sor
     }
   }
 
-  /** The position that a checkpoint contains. */
+  /** Returns the last entry that a checkpoint contains. */
   static LogPosition positionOf(Path checkpoint) throws IOException {
     byte[] row = Engine.rowOf(checkpoint, StateRow.rowKey());
     return row == null ? LogPosition.START : StateRow.decode(row).applied();
   }
 
-  /** Views that are still open go on; the last one closes the files. */
+  /** Stops the background work. Open views remain usable, and the last one closes the files. */
   void close() {
     endWork();
     engine.release();
   }
 
-  /** Like {@link #close}, for a state that is not opened again. */
+  /** Closes a state that is never opened again. {@code afterwards} runs once its files are closed. */
   void retire(Runnable afterwards) {
     endWork();
     engine.retire(afterwards);

@@ -3,11 +3,11 @@ package dev.keelson.store;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
-/** The newest {@link Image}: the applying thread sets it, any thread reads it. Neither waits for the other. */
+/** Holds the newest {@link Image}. The applying thread sets it, any thread reads it. Neither waits for the other. */
 final class Published {
   private final AtomicReference<@Nullable Image> newest = new AtomicReference<>();
 
-  /** The newest image with a reference, which the caller must release. */
+  /** Returns the newest image with a reference, which the caller must release. */
   Image acquire() {
     Image image = peek();
     while (!image.hold()) {
@@ -16,7 +16,7 @@ final class Published {
     return image;
   }
 
-  /** For its numbers only: its rows may be gone at any time. */
+  /** Returns the newest image without a reference. Only its counters are safe to read, not its rows. */
   Image peek() {
     Image image = newest.get();
     if (image == null) {
@@ -25,7 +25,7 @@ final class Published {
     return image;
   }
 
-  /** The applying thread only. */
+  /** Only the applying thread may call this. */
   void publish(Image next) {
     replace(next);
   }
@@ -34,9 +34,7 @@ final class Published {
     replace(null);
   }
 
-  /**
-   * Any thread: puts {@code next}, which shows at least as much, in the place of {@code seen} if that is the newest.
-   */
+  /** Replaces {@code seen} with {@code next} unless another image was published meanwhile. Thread-safe. */
   void refresh(Image seen, Image next) {
     Image loser = newest.compareAndSet(seen, next) ? seen : next;
     loser.release();

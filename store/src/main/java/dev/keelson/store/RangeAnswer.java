@@ -5,10 +5,10 @@ import dev.keelson.store.command.Refusal;
 
 /** The result of {@link View#range}. */
 public sealed interface RangeAnswer {
-  /** All of it, in memory. */
+  /** A result that is completely in memory. */
   record Held(RangeResult result) implements RangeAnswer {}
 
-  /** Too large to hold; read it piece by piece and close it. */
+  /** A result too large for memory. The caller must close the cursor. */
   record Streamed(RangeCursor cursor) implements RangeAnswer {}
 
   record Refused(Refusal refusal) implements RangeAnswer {}

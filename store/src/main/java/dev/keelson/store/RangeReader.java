@@ -61,8 +61,8 @@ final class RangeReader {
   }
 
   /**
-   * Holds rows until they are too many; then only measures the rest, and streams everything in a second pass over the
-   * same image.
+   * Collects rows up to the size limit. Beyond it, only measures the rest, and streams everything in a second pass over
+   * the same image.
    */
   private static RangeAnswer inKeyOrder(Image image, KeySpace keys, RangeQuery query, long heldBytesMax) {
     var held = new ArrayList<KeyValue>();
@@ -86,7 +86,7 @@ final class RangeReader {
     }
   }
 
-  /** Tag, length and body of an element of {@code repeated mvccpb.KeyValue kvs = 2}. */
+  /** Returns the size of tag, length and body of an element of {@code repeated mvccpb.KeyValue kvs = 2}. */
   private static int wireBytes(KeyValue kv) {
     int body = kv.wireSize();
     return 1 + Varint.size(body) + body;

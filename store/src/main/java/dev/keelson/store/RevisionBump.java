@@ -11,7 +11,7 @@ import java.nio.file.Path;
 public final class RevisionBump {
   private RevisionBump() {}
 
-  /** Durably. {@code revision} must be above the store's. */
+  /** Sets the revision and flushes it to disk. {@code revision} must be above the store's. */
   public static void to(long revision, Path directory) throws IOException {
     var settings = StoreSettings.DEFAULT;
     var engine = Engine.open(

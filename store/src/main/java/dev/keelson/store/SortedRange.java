@@ -15,7 +15,7 @@ import java.util.Optional;
 
 /**
  * A large range whose rows are not sorted by key. It keeps the sorted keys in memory and reads the values while the
- * result is sent. It holds its image open until it is closed.
+ * result is sent. It holds its image open until it is closed. One thread at a time uses it.
  */
 final class SortedRange implements RangeCursor {
   private final Image image;
@@ -38,7 +38,7 @@ final class SortedRange implements RangeCursor {
     this.share = share;
   }
 
-  /** {@code image} is held by the caller at this moment. */
+  /** Answers the query in memory or with a cursor. The caller must hold a reference to {@code image}. */
   static RangeAnswer answer(Image image, KeySpace keys, RangeQuery query, long heldBytesMax) {
     SortingSpace.Share share = image.live().sorting().share();
     RangeAnswer answer = null;

@@ -3,7 +3,7 @@ package dev.keelson.store;
 import dev.keelson.store.model.Limits;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Limits the memory used by all results together that are not sorted by key. Any thread. */
+/** Limits the memory used by all results together that are not sorted by key. Thread-safe. */
 final class SortingSpace {
   private final AtomicLong taken = new AtomicLong();
 
@@ -11,11 +11,11 @@ final class SortingSpace {
     return new Share();
   }
 
-  /** What one answer has of it. Used by one thread at a time. */
+  /** The memory reserved for one result. Used by one thread at a time. */
   final class Share implements AutoCloseable {
     private long bytes;
 
-    /** False when there is not so much; then it stays as it was. */
+    /** Changes the reservation. Returns false, and keeps the old size, if the limit would be exceeded. */
     boolean resize(long next) {
       long more = next - bytes;
       if (taken.addAndGet(more) > Limits.SORTING_BYTES_MAX && more > 0) {

@@ -25,13 +25,13 @@ final class SpaceReclaimer implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(SpaceReclaimer.class);
 
   private static final long GAIN_BYTES_MIN = 1L << 20;
-  /** So at most four bytes are rewritten for each byte that is freed. */
+  /** At most four bytes are rewritten for each byte that is freed. */
   private static final int KEPT_PER_GAINED_MAX = 4;
-  /** For a flush of the memory tables. A full disk would stop the member. */
+  /** The disk space left for flushing the memtables, because a full disk would stop the member. */
   private static final long DISK_RESERVE_BYTES = 64L << 20;
-  /** Frequent compactions share one rewrite. */
+  /** The pause after a rewrite, so that frequent compactions share the next one. */
   private static final Duration PAUSE = Duration.ofSeconds(5);
-  /** Two segments of the log. */
+  /** The least gain that is reported to the listener: two segments of the Raft log. */
   private static final long SHRUNK_BYTES_MIN = 16L << 20;
 
   private final Store store;
@@ -58,12 +58,12 @@ final class SpaceReclaimer implements AutoCloseable {
     shrunk.set(listener);
   }
 
-  /** History has been compacted. Never blocks. */
+  /** Requests a check after a compaction. Never blocks. */
   void request() {
     worker.wake();
   }
 
-  /** A rewrite that is under way must be cancelled before. */
+  /** Waits for the worker to end. The caller must first cancel a running rewrite. */
   @Override
   public void close() {
     worker.cancel();

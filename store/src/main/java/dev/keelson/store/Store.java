@@ -29,7 +29,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The replicated state machine on disk. The package comment says who may call what.
+ * The replicated state machine on disk. One thread at a time, the applying thread, calls {@link #apply}, {@link #skip}
+ * and {@link #install}, and {@link #close} follows them. The other methods are thread-safe.
  *
  * <p>A log entry is applied in three steps: write its changes in one batch, publish the image of the new state to
  * readers, notify listeners. So listeners can already read what they are notified of.
@@ -71,22 +72,21 @@ public final class Store implements Applier, AutoCloseable {
     return store;
   }
 
-  /** The newest state. Close it soon: while it is open, RocksDB keeps what it shows. */
+  /** Opens a view of the newest state. Close it soon, because RocksDB cannot free the rows that it shows. */
   public View view() {
     return new View(published.acquire());
   }
 
-  /** Without opening a view. */
   public long revision() {
     return published.peek().state().revision();
   }
 
-  /** The data format in use. */
+  /** Returns the version of the data format in use. */
   public int format() {
     return (int) reading(image -> FormatRow.decode(requireNonNull(image.reading().get(FormatRow.rowKey()))));
   }
 
-  /** Whether the format is held at what earlier releases read. A mark that came too late for that does not count. */
+  /** Whether a downgrade holds the format at a version that earlier releases read. False if it was raised already. */
   public boolean isDowngrading() {
     return format() < DataFormat.THIRD
         && tree().all(Namespace.CLUSTER).stream().anyMatch(node -> node.path().equals(DowngradeMark.PATH));
@@ -97,23 +97,23 @@ public final class Store implements Applier, AutoCloseable {
     return tree;
   }
 
-  /** Bytes on disk and in memory tables; never 0. */
+  /** Returns the bytes on disk and in memtables; never 0. */
   public long sizeBytes() {
     return Math.max(1, reading(image -> image.live().engine().sizeBytes()));
   }
 
-  /** The damage that a read or write has found in the files of the present state. */
+  /** Returns the damage that a read or write has found in the files of the present state. */
   public Optional<String> damage() {
     return published.peek().live().engine().damage();
   }
 
-  /** An estimate of the part of {@link #sizeBytes} that is not waiting to be freed. */
+  /** Estimates the part of {@link #sizeBytes} that is not waiting to be freed. */
   public long sizeInUseBytes() {
     long others = reading(image -> image.live().engine().fileBytes(RowKey.othersStart(), RowKey.othersEnd()));
     return Math.clamp(dataBytes() + others, 1, sizeBytes());
   }
 
-  /** The uncompressed size of keys, history and leases. Cheap. */
+  /** Returns the uncompressed size of keys, history and leases. Cheap. */
   public long dataBytes() {
     OpenState now = published.peek().live();
     long removed = now.compactor().removedBytes();
@@ -134,7 +134,7 @@ public final class Store implements Applier, AutoCloseable {
     return published.peek().live().compactor().removedBytes();
   }
 
-  /** An estimate of the bytes that these keys take as they are now, without their older versions. May wait for disk. */
+  /** Estimates the size of these keys without their older versions. May wait for the disk. */
   public long sizeBytes(KeyRange range) {
     return range.isEmpty() ? 0 : reading(image ->
         image.live().engine().sizeBytes(RowKey.current(range.from()), RowKey.currentEnd(range)));
@@ -144,7 +144,7 @@ public final class Store implements Applier, AutoCloseable {
   public void compactFiles() throws IOException {
     Image image = published.acquire();
     try {
-      // RocksDB keeps what the newest image shows, also when nothing is written any more that would replace it.
+      // The newest image pins removed rows, and no write may come to replace it.
       published.refresh(image, entries.whileWhole(image::renewed));
     } finally {
       image.release();
@@ -192,7 +192,7 @@ public final class Store implements Applier, AutoCloseable {
 
   @Override
   public LogPosition flush() throws IOException {
-    Image image = published.acquire(); // the store may be closed meanwhile; RocksDB then waits for the end of this
+    Image image = published.acquire(); // keeps RocksDB open if the store is closed meanwhile
     try {
       image.live().engine().flush();
       return image.state().applied();
@@ -242,7 +242,7 @@ public final class Store implements Applier, AutoCloseable {
     live.close();
   }
 
-  /** The watch hub checks its side: that no revision is missing. */
+  /** Checks that commits are new and readable. The watch hub checks that no revision is missing. */
   private void requireNewAndReadable(List<Commit> commits, long before) {
     if (!commits.isEmpty() && (commits.getFirst().revision() <= before || commits.getLast().revision() > revision())) {
       throw new AssertionError("commits %d to %d took the store from %d to %d"

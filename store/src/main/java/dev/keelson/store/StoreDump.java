@@ -14,8 +14,8 @@ import java.nio.file.Path;
 import java.util.function.BiConsumer;
 
 /**
- * All rows of a state as a stream: each key and value after its length, and at the end a length of zero. The store's
- * format is one of the rows, so a dump can be read wherever a data directory of the same release can.
+ * Writes and reads all rows of a state as a stream. Each key and value follows its length, and a zero length ends it.
+ * The store's format is one of the rows, so a dump can be read wherever a data directory of the same release can.
  */
 public final class StoreDump {
   /** Every row begins with a letter. */

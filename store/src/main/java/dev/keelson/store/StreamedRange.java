@@ -7,7 +7,7 @@ import dev.keelson.store.mvcc.KeySpace;
 import dev.keelson.store.mvcc.RangeExecutor;
 import java.util.Optional;
 
-/** A range that is read while it is sent. It holds its image open until it is closed. */
+/** A range that is read while it is sent. It holds its image open until it is closed. One thread at a time uses it. */
 final class StreamedRange implements RangeCursor {
   private final Image image;
   private final RangeQuery query;
@@ -22,7 +22,7 @@ final class StreamedRange implements RangeCursor {
     this.pass = new KeyOrderScan(keys, query, query.limit());
   }
 
-  /** {@code image} is held by the caller at this moment. */
+  /** The caller must hold a reference to {@code image}. */
   static StreamedRange start(Image image, KeySpace keys, RangeQuery query, Summary summary) {
     if (!image.hold()) {
       throw new IllegalStateException("the view is closed");

@@ -5,7 +5,10 @@ import dev.keelson.store.v2.TreePart;
 import dev.keelson.store.v2.TreeReply;
 import java.util.Optional;
 
-/** A listing of the v2 tree that is read while it is sent. It holds its image open until it is closed. */
+/**
+ * A listing of the v2 tree that is read while it is sent. It holds its image open until it is closed. One thread at a
+ * time uses it.
+ */
 final class StreamedTree implements TreeCursor {
   private final Image image;
   private final TreeCursor parts;
@@ -16,7 +19,7 @@ final class StreamedTree implements TreeCursor {
     this.parts = parts;
   }
 
-  /** {@code image} is held by the caller at this moment, and {@code parts} are read from it. */
+  /** The caller must hold a reference to {@code image}, from which {@code parts} are read. */
   static TreeReply start(Image image, TreeCursor parts) {
     if (!image.hold()) {
       throw new IllegalStateException("the snapshot of the v2 tree is closed");

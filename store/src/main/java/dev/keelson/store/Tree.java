@@ -18,7 +18,7 @@ import java.util.function.BiFunction;
 import java.util.function.Predicate;
 
 /**
- * Read access to the v2 API's tree as this member has applied it. Any thread; {@link #getCached} never waits for the
+ * Read access to the v2 API's tree as this member has applied it. Thread-safe; {@link #getCached} never waits for the
  * disk.
  */
 public final class Tree implements TreeHistory {
@@ -30,17 +30,17 @@ public final class Tree implements TreeHistory {
     this.published = published;
   }
 
-  /** etcd's v2 index: of the last change of any kind. */
+  /** Returns etcd's v2 index, which is that of the last change of any kind. */
   public long index() {
     return published.peek().tree().index();
   }
 
   /**
-   * A node, for a directory with its children, or with everything below it; hidden ones are left out. Children are in
-   * the order of their bytes, asked for or not. Counts as one get.
+   * Returns a node, with its children or all descendants except hidden ones. Children are always sorted by their bytes.
+   * Counts as one get in the statistics.
    *
-   * @param nowNanos the time from which remaining seconds are counted
-   * @param heldBytesMax what takes more comes back as a cursor
+   * @param nowNanos the time from which the remaining TTL is counted
+   * @param heldBytesMax the size above which the result is a cursor
    */
   public TreeReply get(TreePath path, boolean recursive, long nowNanos, long heldBytesMax) {
     Image image = published.acquire();
@@ -91,20 +91,17 @@ public final class Tree implements TreeHistory {
         new Scan(state.oldestIndex(), state.index(), reader.firstEvent(index, wanted)));
   }
 
-  /**
-   * Everything in a namespace, hidden nodes too, directories before what is in them: for what the server keeps there
-   * for itself. Counts as no get.
-   */
+  /** Returns all nodes of an internal namespace, hidden ones too, parents first. Does not count as a get. */
   public List<TreeNode> all(Namespace namespace) {
     return reading((reader, _) -> reader.all(namespace));
   }
 
-  /** When the first node ends; empty when none does. */
+  /** Returns the earliest expiration time; empty if no node has a TTL. */
   public OptionalLong firstExpiration() {
     return reading((reader, _) -> reader.firstExpiration());
   }
 
-  /** {@code watchers} are counted elsewhere. Changes are counted by the log, gets by this process. */
+  /** Returns the statistics. Changes are counted for the cluster, and gets only for this process. */
   public TreeStats stats(long watchers) {
     return published.peek().tree().stats().plus(TreeCounter.GETS_SUCCESS, found.get())
         .plus(TreeCounter.GETS_FAIL, missed.get()).plus(TreeCounter.WATCHERS, watchers);

@@ -30,7 +30,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
 
-/** The state at one moment, for reading. Any thread; must be closed. */
+/** A read-only snapshot of the store. Thread-safe; must be closed. */
 public final class View implements AutoCloseable {
   private final Image image;
   private final AtomicBoolean closed = new AtomicBoolean();
@@ -44,7 +44,7 @@ public final class View implements AutoCloseable {
     return image().state().revision();
   }
 
-  /** The revision of the last compaction, -1 before the first one. */
+  /** Returns the revision of the last compaction; -1 before the first one. */
   public long compactedTo() {
     return image().state().compactedTo();
   }
@@ -61,7 +61,7 @@ public final class View implements AutoCloseable {
     return RangeReader.answer(image(), query, heldBytesMax);
   }
 
-  /** Takes the keys of an {@link #export}. */
+  /** Receives the keys of an {@link #export}. */
   @FunctionalInterface
   public interface KeyVisitor<E extends Exception> {
     void visit(KeyValue kv) throws E;
@@ -81,17 +81,18 @@ public final class View implements AutoCloseable {
   }
 
   /**
-   * The first rows of a range in key order, held in memory: up to the query's limit and {@code bytesMax}, but at least
-   * one. Unlike {@link #range}, it counts only these rows, so its cost does not grow with the rest of the range.
+   * Returns the first rows of a range in key order, held in memory: up to the query's limit and {@code bytesMax}, but
+   * at least one. Unlike {@link #range}, it counts only these rows, so its cost does not grow with the rest of the
+   * range.
    */
   public RangeAnswer page(RangeQuery query, long bytesMax) {
     return RangeReader.page(image(), query, bytesMax);
   }
 
   /**
-   * The first key of a range. Unlike {@link #range}, it does not count the others, so its cost is one seek.
+   * Returns the first key of a range. Unlike {@link #range}, it does not count the others, so its cost is one seek.
    *
-   * @param revision neither compacted nor in the future; 0 for the newest
+   * @param revision a revision that is neither compacted nor in the future; 0 for the newest
    */
   public Optional<KeyValue> first(KeyRange range, long revision) {
     if (range.isEmpty()) {
@@ -108,8 +109,8 @@ public final class View implements AutoCloseable {
   }
 
   /**
-   * Commits from {@code fromRevision} on, up to {@code bytesMax}, with the events that {@code wanted} accepts by their
-   * kind and key; revisions without any are left out.
+   * Returns commits from {@code fromRevision} on, up to {@code bytesMax}, with the events that {@code wanted} accepts
+   * by their kind and key; revisions without any are left out.
    *
    * @param previous whether events contain the previous version
    * @return empty if {@code fromRevision} is compacted
@@ -124,7 +125,7 @@ public final class View implements AutoCloseable {
     }
   }
 
-  /** Ordered by id. */
+  /** Returns the leases, ordered by id. */
   public List<Lease> leases() {
     return rows(RowKey.leaseStart(), RowKey.leaseEnd(), rows -> LeaseRow.decode(rows.key(0), rows.value()));
   }
@@ -134,7 +135,7 @@ public final class View implements AutoCloseable {
     return Optional.ofNullable(image().reading().get(rowKey)).map(row -> LeaseRow.decode(rowKey, row));
   }
 
-  /** Keys attached to a lease, in key order. */
+  /** Returns the keys attached to a lease, in key order. */
   public List<Bytes> leaseKeys(long id) {
     return rows(RowKey.attachment(id, Bytes.EMPTY), RowKey.attachmentEnd(id),
         rows -> Bytes.wrap(rows.key(1 + Long.BYTES)));
@@ -144,30 +145,28 @@ public final class View implements AutoCloseable {
     return rows(RowKey.alarmStart(), RowKey.alarmEnd(), rows -> AlarmRow.decode(rows.key(0)));
   }
 
-  /** Ordered by id as unsigned. */
+  /** Returns the members, ordered by unsigned id. */
   public List<Member> members() {
     return rows(RowKey.memberStart(), RowKey.memberEnd(), rows -> MemberRow.decode(rows.value()));
   }
 
-  /** The ids of members that have left; none of them ever comes back. */
+  /** Returns the ids of removed members, which are never reused. */
   public List<Long> removedMembers() {
     return rows(RowKey.removedMemberStart(), RowKey.removedMemberEnd(), rows -> RowKey.removedMemberId(rows.key(0)));
   }
 
-  /** Users and roles. */
   public AuthState auth() {
     return AuthRows.read(image().reading());
   }
 
-  /** How many keys there are now. */
   public long keyCount() {
     return image().state().keyCount();
   }
 
   /**
-   * A CRC-32C over every version that a reader between the last compaction and {@code revision} can see, in key order.
-   * Equal on all members with the same last compaction that have applied at least as much, whatever their physical
-   * compaction has done so far.
+   * Computes a CRC-32C over every version that a reader between the last compaction and {@code revision} can see, in
+   * key order. Equal on all members with the same last compaction that have applied at least as much, whatever their
+   * physical compaction has done so far.
    *
    * @param revision 0 = the current one
    */

@@ -16,6 +16,6 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @TestTemplate
 @ExtendWith(SeededRuns.class)
 public @interface Seeds {
-  /** How many, from 0 on. */
+  /** The number of seeds, which start at 0. */
   int value();
 }

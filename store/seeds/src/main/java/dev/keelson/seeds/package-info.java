@@ -1,7 +1,7 @@
 /**
- * Tests whose chance comes from a seed, so that a failure can be replayed.
+ * Runs randomized tests with fixed seeds, so that a failure can be replayed.
  *
- * <p>Enter at {@link dev.keelson.seeds.Seeds}. No state.
+ * <p>Start at {@link dev.keelson.seeds.Seeds}. It has no state, and runs on JUnit's threads.
  *
  * <p>Must not know: what is tested.
  */

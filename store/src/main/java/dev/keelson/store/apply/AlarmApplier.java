@@ -16,7 +16,7 @@ import java.util.Set;
 
 /**
  * Applies alarms and refuses commands that an active alarm forbids. The alarms are also kept in memory, because every
- * command checks them.
+ * command checks them. Only the applying thread uses it.
  *
  * <p>This differs from etcd on purpose: where etcd's NOSPACE check at apply time lets the write through and only
  * reports an error to the client, every member here refuses writes that take space, so that the reply and the state
@@ -75,7 +75,7 @@ final class AlarmApplier {
     };
   }
 
-  /** The tree takes space as well, but etcd's alarms have never been about its v2 API. */
+  /** Ignores the v2 tree, because etcd's alarms never apply to its v2 API. */
   private static boolean takesSpace(Command command) {
     return switch (command) {
       case Command.Put _, Command.GrantLease _ -> true;

@@ -11,7 +11,7 @@ import dev.keelson.store.row.RowKey;
 import java.util.Map;
 import java.util.function.Function;
 
-/** Applies changes of users and roles. They are also kept in memory: there are few, and every request checks them. */
+/** Applies changes of users and roles, on the applying thread. They are few, so they are also kept in memory. */
 final class AuthApplier {
   private AuthState state;
 

@@ -18,15 +18,18 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Applies log entries to an engine, each in one batch unless it is very large. Owned by the applying thread. */
+/**
+ * Applies log entries to an engine, each in one batch unless it is very large. Only the applying thread calls it,
+ * except for {@link #addedBytes} and {@link #recentNodes}.
+ */
 public final class CommandApplier implements AutoCloseable {
   /**
-   * How many times smaller than the first part of an entry the others are. RocksDB puts all of a write into one memory
-   * table, however small that should be, and limits only the number of these tables.
+   * The factor by which later parts of an entry are smaller than the first. RocksDB puts a whole write into one
+   * memtable regardless of its size limit, and limits only the number of memtables.
    */
   private static final int LATER_PARTS_DIVISOR = 16;
 
-  /** How many times smaller than the cache of recent versions the filter of keys is. */
+  /** The factor by which the key filter is smaller than the cache of recent versions. */
   private static final int FILTER_DIVISOR = 16;
 
   private final Engine engine;
@@ -45,8 +48,8 @@ public final class CommandApplier implements AutoCloseable {
   /**
    * Continues from a state.
    *
-   * @param recentBytes how much of what was written lately may be kept in memory
-   * @param writeBytes of rows in one write
+   * @param recentBytes the size of the cache of recently written keys
+   * @param writeBytes the largest write batch
    */
   public CommandApplier(
       Engine engine, StateRow state, TreeState treeState, long recentBytes, Parts parts, long writeBytes) {
@@ -66,7 +69,7 @@ public final class CommandApplier implements AutoCloseable {
     return state;
   }
 
-  /** See {@link Usage}. Any thread. */
+  /** Returns the added bytes of {@link Usage}. */
   public long addedBytes() {
     return addedBytes.get();
   }
@@ -75,12 +78,11 @@ public final class CommandApplier implements AutoCloseable {
     return tree.state();
   }
 
-  /** For readers of the tree. */
   public RecentNodes recentNodes() {
     return tree.recent();
   }
 
-  /** When it throws, nothing is written and this applier must not be used again. */
+  /** Applies an entry. After an exception, the entry is not applied, and this applier must not be used again. */
   public Outcome apply(LogPosition at, List<Submission> submissions) {
     requireNext(at);
     filter.maintain(engine.applying(), state.keyCount());
@@ -163,7 +165,7 @@ public final class CommandApplier implements AutoCloseable {
     }
   }
 
-  /** The rest of the entry follows, and still reads the state from before the entry. */
+  /** Writes a full batch early. The rest of the entry still reads the state from before the entry. */
   private void writePartIfFull(long bytes) {
     if (bytes <= (inParts ? writeBytes / LATER_PARTS_DIVISOR : writeBytes)) {
       return;

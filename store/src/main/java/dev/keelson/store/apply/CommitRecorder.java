@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Collects the events of one revision for watchers, up to the number that may be held in memory. */
+/** Collects the events of one revision for watchers, up to a memory limit. Only the applying thread uses it. */
 final class CommitRecorder {
   private final Draft draft;
   private final long revision;
@@ -51,7 +51,7 @@ final class CommitRecorder {
     events.add(event);
   }
 
-  /** The version just before this revision, which is not the superseded one if that is of this revision itself. */
+  /** Returns the version before this revision. It is not the superseded one if this revision wrote the key twice. */
   private Optional<KeyValue> previous(@Nullable Version superseded) {
     if (superseded == null) {
       return Optional.empty();

@@ -13,7 +13,7 @@ import dev.keelson.store.mvcc.Versions;
 import java.util.ArrayList;
 import java.util.List;
 
-/** {@code DeleteRange}, by itself and inside a transaction. Never refuses. */
+/** Executes a {@code DeleteRange}, alone or inside a transaction. No precondition can refuse it. */
 final class Deleter {
   private Deleter() {}
 

@@ -14,7 +14,8 @@ import java.util.List;
 
 /**
  * The changes of one log entry before they are written. The engine's rows stay unchanged until the batch is written, so
- * everything up to the entry's first revision is read from them, and everything later from {@link PendingKeys}.
+ * everything up to the entry's first revision is read from them, and everything later from {@link PendingKeys}. Only
+ * the applying thread uses it.
  */
 final class Draft {
   private final StateRow before;
@@ -68,7 +69,7 @@ final class Draft {
     return smallRows;
   }
 
-  /** With everything that this entry has done so far. */
+  /** Returns the keys with all of this entry's changes so far. */
   KeySpace newest() {
     return new DraftKeys(base, pendingKeys, Long.MAX_VALUE);
   }
@@ -86,7 +87,7 @@ final class Draft {
     keyCount--;
   }
 
-  /** See {@link dev.keelson.store.row.Usage}; negative for what goes without leaving history. */
+  /** Adds to the {@link dev.keelson.store.row.Usage}; negative for data that is removed without leaving history. */
   void addBytes(long bytes) {
     bytesAdded += bytes;
   }
@@ -100,7 +101,7 @@ final class Draft {
     notices.add(new EntryEffects.Compacted(upTo));
   }
 
-  /** The state is another one, of that revision and without a history. */
+  /** Completes an import: sets the revision, and marks all history as compacted. */
   void restored(long at) {
     revision = at;
     compactedTo = at;

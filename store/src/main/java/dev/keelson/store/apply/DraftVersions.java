@@ -7,7 +7,7 @@ import dev.keelson.store.mvcc.Versions;
 import java.util.Iterator;
 import org.jspecify.annotations.Nullable;
 
-/** Merges keys from the engine with keys that the current log entry has changed. */
+/** Merges keys from the engine with keys that the current log entry has changed, on the applying thread. */
 final class DraftVersions implements Versions {
   private final Versions base;
   private final PendingKeys pendingKeys;

@@ -8,12 +8,12 @@ public sealed interface EntryEffects {
 
   record LeaseGranted(long id, long ttlSeconds) implements EntryEffects {}
 
-  /** Members came, went, or are reached elsewhere. */
+  /** A member was added, removed or updated. */
   record MembersChanged() implements EntryEffects {}
 
   record LeaseRevoked(long id) implements EntryEffects {}
 
-  /** The state is another one, compacted at its revision. */
+  /** An import has replaced the state, which is compacted at its revision. */
   record Replaced(long revision) implements EntryEffects {}
 
   record FormatRaised() implements EntryEffects {}

@@ -8,12 +8,12 @@ import dev.keelson.store.row.RowKey;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A Bloom filter of all keys, so that the put of a new key need not ask the filter of each memtable and file. Owned by
- * the applying thread, which must report every key that it creates.
+ * A Bloom filter of all keys, so that the put of a new key need not query the filter of each memtable and file. Only
+ * the applying thread uses it, and must report every key that it creates.
  *
- * <p>Lookups that the filter would have saved pay for building it: after enough of them its memory is allocated, and
- * then each has a few presence rows read. A key that exists at the end of that scan was either there all the time, and
- * so was read, or was reported. A filter that is full is dropped, and built anew unless the store has too many keys.
+ * <p>It is built lazily. After enough lookups of absent keys, its memory is allocated. Each further such lookup adds a
+ * few presence rows to it. A key that exists at the end of that scan was either scanned or reported. A full filter is
+ * dropped, and rebuilt unless the store has too many keys.
  */
 final class KeyFilter {
   /** A key sets four bits of one word. A full filter lets a fifth of the new keys through, a half full one 3 %. */
@@ -22,10 +22,10 @@ final class KeyFilter {
   private static final int BIT_NUMBER_BITS = 6;
   private static final long GOLDEN_RATIO = 0x9e3779b97f4a7c15L;
 
-  /** A store in which few keys are created does without the memory. */
+  /** Sets how many misses come before the allocation, so that a store with few new keys saves the memory. */
   private static final int WORDS_PER_MISS = 64;
 
-  /** Reading these takes about as long as the lookup. */
+  /** The rows scanned for each miss, which take about as long as the lookup. */
   private static final int ROWS_PER_MISS = 16;
 
   /** Delays the next log entry by about a millisecond, plus the time to skip the tombstones between these rows. */
@@ -60,12 +60,12 @@ final class KeyFilter {
     }
   }
 
-  /** A key that the filter did not exclude was looked up, and did not exist. */
+  /** Counts the lookup of an absent key that the filter did not exclude. */
   void missed() {
     misses++;
   }
 
-  /** Between two log entries, when {@code newest} shows every key that was reported. */
+  /** Builds or drops the filter. Called between log entries, when {@code newest} shows every reported key. */
   void maintain(Reading newest, long keyCount) {
     long capacity = (long) size * KEYS_PER_WORD_MAX;
     if (words == null) {

@@ -38,7 +38,7 @@ final class LeaseApplier {
     return new Reply.LeaseGranted(draft.revision(), grant.id(), grant.ttlSeconds());
   }
 
-  /** The attached keys go in one revision, in key order. */
+  /** Deletes the lease, and its keys in one revision and in key order. */
   static Reply revoke(Draft draft, long id) {
     if (find(draft, id).isEmpty()) {
       return new Reply.Refused(draft.revision(), new Refusal.LeaseNotFound(id));
@@ -54,7 +54,7 @@ final class LeaseApplier {
     return new Reply.Done(draft.revision());
   }
 
-  /** Unknown leases are passed over: they were revoked while the checkpoint was on its way. */
+  /** Skips unknown leases, which were revoked after the checkpoint was proposed. */
   static Reply checkpoint(Draft draft, Command.CheckpointLeases checkpoint) {
     for (Lease lease : checkpoint.leases()) {
       find(draft, lease.id()).ifPresent(known ->
@@ -67,7 +67,9 @@ final class LeaseApplier {
     draft.smallRows().put(RowKey.lease(lease.id()), LeaseRow.encode(lease));
   }
 
-  /** Keys that were attached before this entry, or touched by it, and whose newest version has the lease. */
+  /**
+   * Returns the keys that were attached before this entry, or touched by it, and whose newest version has the lease.
+   */
   private static SortedSet<Bytes> attached(Draft draft, long id) {
     var keys = new TreeSet<>(draft.pendingKeys().keys(KeyRange.ALL).keySet());
     try (Rows rows = draft.reading().rows(RowKey.attachment(id, Bytes.EMPTY), RowKey.attachmentEnd(id))) {

@@ -43,7 +43,7 @@ final class MemberApplier {
     draft.smallRows().get(RowKey.member(publish.id())).map(MemberRow::decode).ifPresent(known -> {
       store(draft, new Member(known.id(), publish.name(), known.peerUrls(), publish.clientUrls(), known.learner()));
       tree.apply(new TreeCommand.Set(note(known.id(), "attributes"), false, Bytes.EMPTY, NEVER));
-      draft.addEffect(new EntryEffects.MembersChanged()); // others know by it that this member has taken part
+      draft.addEffect(new EntryEffects.MembersChanged()); // other members now know that this one has run
     });
     return new Reply.Done(draft.revision());
   }
@@ -119,7 +119,7 @@ final class MemberApplier {
     draft.smallRows().put(RowKey.member(member.id()), MemberRow.encode(member));
   }
 
-  /** Before it adds a member, etcd looks for those that are there; when there are any, for removed ones as well. */
+  /** Counts etcd's v2 gets before it adds a member: one for the members and, if there are any, one for removed ones. */
   private static void countLookUps(TreeApplier tree, boolean first) {
     if (!first) {
       tree.gotten(true);

@@ -11,7 +11,7 @@ import java.util.Set;
 /**
  * The current members and the ids of removed ones, with etcd's checks for changes, in etcd's order.
  *
- * @param members by ascending id, unsigned
+ * @param members the members, sorted by unsigned id
  */
 record MemberList(List<Member> members, Set<Long> removed) {
   MemberList {
@@ -50,12 +50,12 @@ record MemberList(List<Member> members, Set<Long> removed) {
         .or(() -> isTaken(peerUrls, id) ? Optional.of(new Refusal.PeerUrlExists()) : Optional.empty());
   }
 
-  /** The member of that id, which is known to be there. */
+  /** Returns a member that must exist. */
   Member member(long id) {
     return find(id).orElseThrow();
   }
 
-  /** In the place of the one with its id, or as one more. */
+  /** Adds the member, or replaces the one with its id. */
   MemberList with(Member member) {
     var all = new ArrayList<>(without(member.id()));
     all.add(member);

@@ -10,7 +10,8 @@ import dev.keelson.store.row.Usage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The revision that a command creates if it changes anything; each change in it gets the next sub-revision.
+ * The revision that a command creates if it changes anything; each change in it gets the next sub-revision. Only the
+ * applying thread uses it.
  *
  * <p>Rows written for a change: the new current version, the superseded version as history under the change's stamp, an
  * event under that stamp, and the key's presence row when the key is created or deleted.
@@ -29,12 +30,12 @@ final class NextRevision {
     this.recorder = new CommitRecorder(draft, revision);
   }
 
-  /** What a reply at this point says: the old revision before the first change, the new one from there on. */
+  /** Returns the revision for a reply: the old one before the first change, and the new one afterwards. */
   long visible() {
     return sub == 0 ? draft.revision() : revision;
   }
 
-  /** {@code old} is the key's version now, null when it is not there. */
+  /** Writes a new version. {@code old} is the current one, or null if the key does not exist. */
   void put(Bytes key, @Nullable Version old, Bytes value, long lease) {
     KeyValue before = old == null ? null : old.kv();
     var kv = before == null
@@ -72,7 +73,7 @@ final class NextRevision {
     return revision;
   }
 
-  /** Of the last change. */
+  /** Returns the sub-revision of the last change. */
   int lastSub() {
     return sub - 1;
   }

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The keys that the current log entry has changed, with all versions it has created, so that later commands of the
- * entry can read them at any revision.
+ * entry can read them at any revision. Only the applying thread uses it.
  *
  * <p>A large deletion is one {@link Erasure} instead of a change for each key: its memory does not grow with the number
  * of keys.
@@ -24,14 +24,14 @@ final class PendingKeys {
   private Map<Bytes, Change> changes = new HashMap<>();
   private final List<Erasure> erasures = new ArrayList<>();
 
-  /** {@code version} null = deleted. {@code earlier} is what this entry did to the key before. */
+  /** A change of one key. {@code version} is null for a deletion; {@code earlier} is this entry's previous change. */
   record Change(long revision, int sub, @Nullable Version version, @Nullable Change earlier) {
     boolean isAfter(long otherRevision, int otherSub) {
       return revision > otherRevision || (revision == otherRevision && sub > otherSub);
     }
   }
 
-  /** All keys of {@code range} that were there are gone; {@code sub} is that of the last of them. */
+  /** The deletion of all keys in {@code range}; {@code sub} is the sub-revision of the last one. */
   private record Erasure(KeyRange range, long revision, int sub) {
     Change toChange() {
       return new Change(revision, sub, null, null);
@@ -50,7 +50,7 @@ final class PendingKeys {
     erasures.add(new Erasure(range, revision, sub));
   }
 
-  /** The change of {@code key} by this entry as of {@code revision}; null if there is none. */
+  /** Returns the change of {@code key} by this entry as of {@code revision}; null if there is none. */
   @Nullable Change at(Bytes key, long revision) {
     Change change = changes.get(key);
     while (change != null && change.revision > revision) {
@@ -70,7 +70,7 @@ final class PendingKeys {
     return !erasures.isEmpty() || !keys(range).isEmpty();
   }
 
-  /** The touched keys of {@code range}, as they are now: not to be read on after a further change. */
+  /** Returns a view of the changed keys in {@code range}, which must not be used after a further change. */
   NavigableMap<Bytes, Change> keys(KeyRange range) {
     if (range.isEmpty()) {
       return Collections.emptyNavigableMap();

@@ -9,13 +9,11 @@ import dev.keelson.store.mvcc.Version;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** {@code Put}, alone and inside a transaction. */
+/** Executes a {@code Put}, alone or inside a transaction. */
 final class Putter {
   private Putter() {}
 
-  /**
-   * If a put has two errors, the one of its lease is reported first; inside a transaction it is the other way round.
-   */
+  /** Reports an unknown lease before a missing key. Inside a transaction, the order is reversed. */
   static Reply put(Draft draft, Command.Put put) {
     Version old = draft.newest().get(put.key());
     var refusal = unknownLease(draft, put).or(() -> missingKey(put, old));
@@ -28,15 +26,15 @@ final class Putter {
     return reply;
   }
 
-  /** Checks on the state before the transaction: what the transaction itself does to the key does not count. */
+  /** Checks a put against the state before its transaction, ignoring the transaction's own changes. */
   static Optional<Refusal> refusal(Draft draft, KeySpace before, Command.Put put) {
     Optional<Refusal> missing = needsOld(put) ? missingKey(put, before.get(put.key())) : Optional.empty();
     return missing.or(() -> unknownLease(draft, put));
   }
 
   /**
-   * Changes the key; nothing is refused from here on. A put that wants to keep what an earlier step of its transaction
-   * has deleted keeps nothing: an empty value, no lease.
+   * Changes the key; nothing is refused from here on. If an earlier step of the transaction has deleted the key,
+   * {@code ignore_value} gives an empty value, and {@code ignore_lease} no lease.
    */
   static Reply put(NextRevision next, Command.Put put, @Nullable Version old) {
     Bytes value = put.value();

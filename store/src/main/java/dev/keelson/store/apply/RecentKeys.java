@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The keys as of the beginning of the current log entry. The engine is only asked for keys that were not written
- * recently and that may exist.
+ * recently and that may exist. Only the applying thread uses it.
  */
 final class RecentKeys implements KeySpace {
   private final RecentVersions recent;
@@ -50,7 +50,7 @@ final class RecentKeys implements KeySpace {
     return version;
   }
 
-  /** What the memory saves; so only where assertions are on, as in all tests. */
+  /** Does the lookup that the cache avoids, so only assertions call it. */
   private boolean isNewest(Version known) {
     Version stored = all.get(known.key());
     return stored != null && Arrays.equals(stored.row(), known.row());

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 final class RecentVersions {
   private static final int SEGMENTS = 32;
 
-  /** In front of each version: its hash, the size of its key, the size of its row. */
+  /** The size of a version's header: its hash, the size of its key, and the size of its row. */
   private static final int HEAD_BYTES = 3 * Integer.BYTES;
 
   /** One segment holds several versions of any size that is kept. */
@@ -29,7 +29,7 @@ final class RecentVersions {
   /** Smaller versions than this fill the table before they fill the segments. */
   private static final int VERSION_BYTES_USUAL = 128;
 
-  /** So that keys whose hashes were made to collide cannot slow down what is applied; they are not kept. */
+  /** The most slots searched, so that crafted hash collisions cannot slow down writes. Such keys are not cached. */
   private static final int PROBES_MAX = 32;
 
   private static final int SLOTS_AT_FIRST = 64;
@@ -45,7 +45,9 @@ final class RecentVersions {
   private int segment;
   private int count;
 
-  /** @param bytesMax what the segments may take together; memory is taken as it is needed */
+  /**
+   * @param bytesMax the total size of the segments, which are allocated on demand
+   */
   RecentVersions(long bytesMax) {
     this(bytesMax, KeyHash::of);
   }
@@ -56,13 +58,13 @@ final class RecentVersions {
     this.slotsMax = Integer.highestOneBit(Math.toIntExact(bytesMax / VERSION_BYTES_USUAL));
   }
 
-  /** Null if it is not cached, whether the key exists or not. */
+  /** Returns null if it is not cached, whether the key exists or not. */
   @Nullable Version get(Bytes key) {
     int slot = slot(key, hasher.applyAsInt(key));
     return slot < 0 || table[slot] == NONE ? null : new Version(key, row(place(table[slot])));
   }
 
-  /** {@code version} is the newest of its key. */
+  /** Caches the newest version of a key. */
   void put(Version version) {
     int hash = hasher.applyAsInt(version.key());
     int slot = slot(version.key(), hash);
@@ -77,7 +79,6 @@ final class RecentVersions {
     add(version, hash);
   }
 
-  /** The key is gone. */
   void remove(Bytes key) {
     int slot = slot(key, hasher.applyAsInt(key));
     if (slot >= 0 && table[slot] != NONE) {
@@ -116,7 +117,7 @@ final class RecentVersions {
     filledBytes[segment] += size;
   }
 
-  /** An entry that finds no slot near its hash is forgotten. */
+  /** Doubles the table. An entry without a free slot near its hash is dropped. */
   private void grow() {
     long[] old = table;
     table = new long[2 * old.length];
@@ -147,7 +148,7 @@ final class RecentVersions {
     return segment * segmentBytes + start + 1;
   }
 
-  /** The next segment takes what comes, and what it held is forgotten. */
+  /** Switches to the next segment, and evicts its content. */
   private void beginSegment() {
     segment = (segment + 1) % SEGMENTS;
     ByteBuffer buffer = segments[segment];
@@ -159,7 +160,7 @@ final class RecentVersions {
     filledBytes[segment] = 0;
   }
 
-  /** Unless the key has got another place since. */
+  /** Removes the table's entry, unless the key has moved to another place. */
   private void forget(int hash, int place) {
     int slot = find(hash, entry(hash, place));
     if (slot >= 0) {
@@ -167,7 +168,7 @@ final class RecentVersions {
     }
   }
 
-  /** The first slot near {@code hash} that holds {@code entry}; -1 if there is none. */
+  /** Returns the first slot near {@code hash} that holds {@code entry}; -1 if there is none. */
   private int find(int hash, long entry) {
     for (int probe = 0; probe < PROBES_MAX; probe++) {
       int slot = (hash + probe) & (table.length - 1);
@@ -178,7 +179,7 @@ final class RecentVersions {
     return -1;
   }
 
-  /** The slot of the key, or a free one for it; -1 if there is none near its hash. */
+  /** Returns the slot of the key, or a free one for it; -1 if there is none near its hash. */
   private int slot(Bytes key, int hash) {
     for (int probe = 0; probe < PROBES_MAX; probe++) {
       int slot = (hash + probe) & (table.length - 1);
@@ -190,7 +191,7 @@ final class RecentVersions {
     return -1;
   }
 
-  /** Closes the gap, so that no search ends before what it looks for. */
+  /** Frees a slot, and shifts later entries back, so that no search stops early at the gap. */
   private void free(int slot) {
     int mask = table.length - 1;
     int gap = slot;

@@ -19,7 +19,7 @@ final class RestoreApplier {
 
   private RestoreApplier() {}
 
-  /** Until all parts are there nobody else writes: it would mix with what comes, and the rest would be left out. */
+  /** Refuses writes during an import. They would mix with the imported keys, and the later parts would be skipped. */
   static Optional<Refusal> refusal(Draft draft, Command command) {
     return draft.revision() == StateRow.FRESH.revision() && touchesKeys(command)
         && draft.smallRows().get(PROGRESS).isPresent() ? Optional.of(new Refusal.Restoring()) : Optional.empty();
@@ -35,12 +35,12 @@ final class RestoreApplier {
     };
   }
 
-  /** What does not count is passed over: another member was faster, or somebody has written before. */
+  /** Applies a part. Skips it if another member's copy came first, or if the store has been written to. */
   static Reply restore(Draft draft, Restoration part) {
     if (draft.revision() == StateRow.FRESH.revision() && isNext(draft, part)) {
       part.rows().forEach(row -> take(draft, row));
       if (part.revision() == 0) {
-        long next = part.rows().isEmpty() ? part.step() : part.step() + 1; // an empty part only says who comes
+        long next = part.rows().isEmpty() ? part.step() : part.step() + 1; // an empty part only announces the source
         byte[] progress = new FieldWriter().bytes(part.source()).number(next).toByteArray();
         draft.smallRows().put(PROGRESS, progress);
       } else {

@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Leases, alarms and members, including the changes of the current log entry. These rows have no versions. */
+/** Reads and writes rows without versions, such as leases and members, for one log entry on the applying thread. */
 final class SmallRows {
   private final Reading reading;
   private final Batch batch;
@@ -34,7 +34,7 @@ final class SmallRows {
     touched.put(Bytes.wrap(rowKey), Optional.empty());
   }
 
-  /** All rows from {@code from} to {@code to}, for spaces that are known to be small. */
+  /** Returns all rows from {@code from} to {@code to}. Only for ranges that are known to be small. */
   SortedMap<Bytes, byte[]> all(byte[] from, byte[] to) {
     var all = new TreeMap<Bytes, byte[]>();
     try (Rows rows = reading.rows(from, to)) {

@@ -13,7 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** {@code Txn}: chooses the branch, checks all of its operations, then executes them in one revision. */
+/** Executes a {@code Txn} on the applying thread: chooses the branch, checks it, then runs it in one revision. */
 final class TxnRunner {
   private final Draft draft;
   private final boolean replyWanted;

@@ -1,7 +1,7 @@
 /**
  * Applies commands to the state.
  *
- * <p>Enter at {@link dev.keelson.store.apply.CommandApplier}, which passes each command to the class for its kind. The
+ * <p>Start at {@link dev.keelson.store.apply.CommandApplier}, which passes each command to the class for its kind. The
  * applying thread owns everything here. A {@link dev.keelson.store.apply.Draft} collects the changes of one log entry.
  * Every command is checked completely against the draft before it changes anything, so a refused command has no effect.
  *

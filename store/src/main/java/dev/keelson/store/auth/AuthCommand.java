@@ -4,7 +4,7 @@ import dev.keelson.store.model.Bytes;
 
 /** A replicated change of users and roles. Passwords are already hashed and random values already chosen. */
 public sealed interface AuthCommand {
-  /** From now on, requests need permissions. {@code secret} is the key for tokens. */
+  /** From now on, requests need permissions. {@code secret} is the key that protects tokens. */
   record Enable(Bytes secret) implements AuthCommand {}
 
   record Disable() implements AuthCommand {}

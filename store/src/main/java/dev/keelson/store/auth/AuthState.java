@@ -15,11 +15,9 @@ import java.util.stream.Stream;
 /**
  * Users, roles and permissions at one moment.
  *
- * @param enabled whether anybody asks
- * @param revision counts changes; 1 at first
- * @param secret for making tokens; empty until it was first enabled
- * @param users by name
- * @param roles by name
+ * @param enabled whether requests need authentication
+ * @param revision the auth revision, which starts at 1 and counts changes
+ * @param secret the key for tokens; empty until authentication is first enabled
  */
 public record AuthState(
     boolean enabled, long revision, Bytes secret, SortedMap<String, User> users, SortedMap<String, Role> roles) {
@@ -28,7 +26,7 @@ public record AuthState(
 
   public static final AuthState FRESH = new AuthState(false, 1, Bytes.EMPTY, new TreeMap<>(), new TreeMap<>());
 
-  /** May everything. */
+  /** Whether the user has the root role, which grants all permissions. */
   public boolean isRoot(String user) {
     return roles(user).contains(ROOT);
   }
@@ -42,7 +40,7 @@ public record AuthState(
     return isRoot(user) || rights(user, kind).cover(range);
   }
 
-  /** The keys that a user may read, or write: in order, and no range touches another. */
+  /** Returns the ranges that a user may read, or write, sorted and merged. */
   public List<KeyRange> permitted(String user, Permission.Kind kind) {
     return isRoot(user) ? List.of(KeyRange.ALL) : rights(user, kind).ranges();
   }
@@ -57,7 +55,7 @@ public record AuthState(
     return new Rights(granted);
   }
 
-  /** What a command makes of this state, by etcd's rules. */
+  /** Applies a command by etcd's rules. */
   public Change apply(AuthCommand command) {
     return switch (command) {
       case AuthCommand.Enable(var next) -> enable(next);
@@ -103,7 +101,7 @@ public record AuthState(
     return changed(next, roles);
   }
 
-  /** The role of root need not exist to be given. */
+  /** The root role can be granted even if it does not exist. */
   private Change grantRole(String name, String role) {
     User user = users.get(name);
     if (user == null) {

@@ -10,10 +10,10 @@ import java.util.TreeMap;
 
 /**
  * All key ranges that one user may read, or write. Adjacent ranges are merged, so a request may span several
- * permissions.
+ * permissions. Immutable.
  */
 final class Rights {
-  /** By where they begin; none touches another. */
+  /** The merged ranges, by their first key. */
   private final TreeMap<Bytes, KeyRange> ranges = new TreeMap<>();
 
   Rights(List<KeyRange> granted) {

@@ -5,9 +5,9 @@ import java.util.List;
 /**
  * A user with roles.
  *
- * @param passwordHash empty for one who comes in by a certificate only
+ * @param passwordHash empty for a user who authenticates only with a certificate
  * @param roles sorted
- * @param since the auth revision of the last change of the password: what was proved with an older one counts no more
+ * @param since the auth revision of the last password change, which invalidates earlier logins
  */
 public record User(String name, String passwordHash, List<String> roles, long since) {
   public User {

@@ -1,7 +1,7 @@
 /**
  * Users, roles and permissions as values, and the rules by which they change.
  *
- * <p>Enter at {@link dev.keelson.store.auth.AuthState}. Everything here is immutable: a change creates a new state, and
+ * <p>Start at {@link dev.keelson.store.auth.AuthState}. Everything here is immutable: a change creates a new state, and
  * the applying thread keeps the newest one.
  *
  * <p>Must not know: how passwords are hashed, tokens, gRPC, how rows are stored.

@@ -14,26 +14,27 @@ public interface Applier {
    * Applies one log entry: its commands in order, with the position, in one atomic write. When it returns, readers see
    * the result. An entry at or below {@link #applied} is a programmer error.
    *
-   * @return one reply for each submission, in order; a placeholder {@link Reply.Done} may stand where none is wanted
-   * @throws StoreFailure when the disk is full or broken: nothing of the entry was applied, and nothing will be any
-   *     more
+   * @return one reply for each submission, in order; a placeholder {@link Reply.Done} may be returned where no reply is
+   *     wanted
+   * @throws StoreFailure when the disk is full or broken: nothing of the entry was applied, and all later entries fail
+   *     too
    */
   List<Reply> apply(LogPosition at, List<Submission> submissions);
 
   /** Moves {@link #applied} past an entry that is not for the state machine (configuration, metadata). */
   void skip(LogPosition at);
 
-  /** The last entry whose effect readers see. */
+  /** Returns the last entry whose effect readers see. Thread-safe. */
   LogPosition applied();
 
   /**
-   * Makes everything applied before the call durable and says how far that is. The log before it may be purged. Any
-   * thread, while another applies: a flush must not hold up writes. Never during {@link #install}.
+   * Makes everything applied so far durable, and returns the position up to which the log may be purged. Any thread may
+   * call it while another applies, but not during {@link #install}. It must not delay writes.
    */
   LogPosition flush() throws IOException;
 
   /**
-   * Writes a consistent copy of the state into {@code directory}, which must not exist. Any thread.
+   * Writes a consistent copy of the state into {@code directory}, which must not exist. Thread-safe.
    *
    * @return the position that the copy contains
    */

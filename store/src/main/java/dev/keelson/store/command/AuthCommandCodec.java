@@ -4,7 +4,7 @@ import dev.keelson.store.auth.AuthCommand;
 import dev.keelson.store.auth.Permission;
 import java.util.List;
 
-/** The bytes of an {@link AuthCommand}: a byte that names it, then its fields in the order of the record. */
+/** Encodes an {@link AuthCommand} as a byte for its kind, then its fields in the order of the record. */
 public final class AuthCommandCodec {
   private static final int ENABLE = 1;
   private static final int DISABLE = 2;

@@ -11,7 +11,7 @@ import dev.keelson.store.v2.TreeCommand;
 import java.util.List;
 
 /**
- * Everything that may enter the replicated log. Nothing else changes the store.
+ * A command in the replicated log. Nothing else changes the store.
  *
  * <p>Everything that does not follow from state and command (time, random numbers, the effective TTL of a lease, a
  * lease's id) was decided before the command was made, and is part of it. Requests were validated before, as far as
@@ -25,7 +25,7 @@ public sealed interface Command {
   /** A {@code KV.DeleteRange}. */
   record DeleteRange(KeyRange range, boolean previous) implements Command {}
 
-  /** A {@code KV.Txn}: all of one branch or, when it is refused, nothing. */
+  /** A {@code KV.Txn}, which executes a whole branch, or nothing if it is refused. */
   record Txn(List<Compare> compares, List<Operation> success, List<Operation> failure) implements Command {
     public Txn {
       compares = List.copyOf(compares);
@@ -34,7 +34,7 @@ public sealed interface Command {
     }
   }
 
-  /** A {@code KV.Compact}: history below {@code revision} is given up, logically at once. */
+  /** A {@code KV.Compact}: history below {@code revision} becomes unreadable at once. */
   record Compact(long revision) implements Command {}
 
   /** A {@code Lease.LeaseGrant}; {@code ttlSeconds} is the effective TTL, {@code id} is never 0. */
@@ -43,7 +43,7 @@ public sealed interface Command {
   /** A {@code Lease.LeaseRevoke}, or an expiry that the leader saw. Deletes the attached keys in one revision. */
   record RevokeLease(long id) implements Command {}
 
-  /** Remaining TTLs as the leader's clock has them, so that a new leader need not start them again. */
+  /** Records the remaining TTLs by the leader's clock, so that a new leader need not restart them. */
   record CheckpointLeases(List<Lease> leases) implements Command {
     public CheckpointLeases {
       leases = List.copyOf(leases);
@@ -56,10 +56,7 @@ public sealed interface Command {
   /** A {@code Maintenance.Alarm} that deactivates exactly that alarm. */
   record DisarmAlarm(Alarm alarm) implements Command {}
 
-  /**
-   * The members as {@code --initial-cluster} has them; taken once, by the first of these commands that is applied.
-   * Later ones change nothing.
-   */
+  /** Sets the members from {@code --initial-cluster}. Only the first such command has an effect. */
   record BootstrapMembers(List<Member> members) implements Command {
     public BootstrapMembers {
       members = List.copyOf(members);
@@ -67,13 +64,13 @@ public sealed interface Command {
   }
 
   /**
-   * A member to come. Refused when its id was ever used, or one of its peer URLs is.
+   * Adds a member. Refused if its id was ever used, or one of its peer URLs is in use.
    *
-   * @param learnersMax a learner is refused when there are so many. It is in the command, because the flags of members
-   *     may differ. Any but the usual number needs {@link DataFormat#THIRD}
+   * @param learnersMax the most learners allowed. It is in the command, because the flags of members may differ. Any
+   *     value but the default needs {@link DataFormat#THIRD}
    */
   record AddMember(Member member, int learnersMax) implements Command {
-    /** Each learner takes the log from the leader without adding to its safety (etcd's default). */
+    /** etcd's default. Each learner loads the leader without adding fault tolerance. */
     public static final int USUAL_LEARNERS_MAX = 1;
 
     public AddMember(Member member) {
@@ -81,13 +78,13 @@ public sealed interface Command {
     }
   }
 
-  /** A member leaves, and its id never comes back. */
+  /** Removes a member. Its id is never reused. */
   record RemoveMember(long id) implements Command {}
 
-  /** A learner votes from now on. */
+  /** Promotes a learner to a voter. */
   record PromoteMember(long id) implements Command {}
 
-  /** A member's peer URLs are others now. */
+  /** Updates a member's peer URLs. */
   record ChangeMember(long id, List<String> peerUrls) implements Command {
     public ChangeMember {
       peerUrls = List.copyOf(peerUrls);
@@ -116,7 +113,7 @@ public sealed interface Command {
   /** A change of the v2 API's tree, which has its own index and leaves the revision alone. */
   record Tree(TreeCommand command) implements Command {}
 
-  /** A state that comes from elsewhere, in parts. */
+  /** Imports one part of another etcd's state. */
   record Restore(Restoration part) implements Command {}
 
   /** A change of users and roles, which have their own revision and leave that of keys alone. */

@@ -54,7 +54,7 @@ public final class CommandCodec {
     return decode(bytes, 0, bytes.length);
   }
 
-  /** Decodes {@code bytes} from {@code from} to {@code to}, all of them. What it returns shares nothing with them. */
+  /** Decodes {@code bytes} from {@code from} to {@code to}, all of them. The result copies its data. */
   public static Command decode(byte[] bytes, int from, int to) {
     var in = new FieldReader(bytes, from, to);
     int version = in.octet();

@@ -9,7 +9,7 @@ import dev.keelson.store.model.KeyRange;
  * <p>An empty range is compared as one absent key: all its numbers are 0, and a comparison of the value never holds.
  *
  * @param operand the number to compare with; unused for VALUE
- * @param value the bytes to compare with; unused but for VALUE
+ * @param value the bytes to compare with; used only for VALUE
  */
 public record Compare(KeyRange range, Target target, Relation relation, long operand, Bytes value) {
   /** etcd's {@code Compare.CompareTarget}; the ordinals are the wire numbers. */

@@ -9,7 +9,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.function.BiConsumer;
 
-/** Writes fields one after the other into a growing array. */
+/** Writes fields one after the other into a growing array. An instance lives for one call. */
 public final class FieldWriter {
   static final int TO_THE_END = 0;
   static final int SINGLE_KEY = 1;
@@ -48,7 +48,7 @@ public final class FieldWriter {
     return octet(all.indexOf(value));
   }
 
-  /** Single keys are the usual ranges: their end is not written. */
+  /** Omits the end of a single key's range, which is the usual case. */
   FieldWriter range(KeyRange range) {
     if (range.isSingle()) {
       return bytes(range.from()).octet(SINGLE_KEY);

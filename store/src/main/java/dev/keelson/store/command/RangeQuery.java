@@ -37,7 +37,7 @@ public record RangeQuery(
     VALUE
   }
 
-  /** All of {@code range} at the current revision, in key order. */
+  /** Returns a query for all of {@code range} at the current revision, in key order. */
   public static RangeQuery all(KeyRange range) {
     return new RangeQuery(range, 0, 0, Order.NONE, Target.KEY, false, false, 0, 0, 0, 0);
   }

@@ -11,30 +11,29 @@ public sealed interface Refusal {
 
   record FutureRevision(long asked, long current) implements Refusal {}
 
-  /** About users and roles. */
+  /** A change of users or roles was refused. */
   record Auth(AuthRefusal reason) implements Refusal {}
 
   /** {@code ignore_value} or {@code ignore_lease} on a key that is not there. */
   record KeyNotFound() implements Refusal {}
 
   /**
-   * The answer does not fit into memory.
+   * The response does not fit into memory.
    *
-   * @param done whether what was asked for has been done all the same
+   * @param done whether the request was executed anyway
    */
   record AnswerTooLong(boolean done) implements Refusal {}
 
-  /** A range in another order than that of its keys, and more of them than fit into memory. */
+  /** A range that is not sorted by key has more keys than fit into memory. */
   record TooMuchToSort() implements Refusal {}
 
   record LeaseNotFound(long id) implements Refusal {}
 
   record LeaseExists(long id) implements Refusal {}
 
-  /** No member has that id. */
   record MemberNotFound(long id) implements Refusal {}
 
-  /** The member with that id has left for good. */
+  /** The member was removed earlier. */
   record MemberRemoved(long id) implements Refusal {}
 
   record MemberExists(long id) implements Refusal {}
@@ -47,12 +46,12 @@ public sealed interface Refusal {
 
   record TooManyLearners() implements Refusal {}
 
-  /** A NOSPACE alarm holds. */
+  /** A NOSPACE alarm is active. */
   record NoSpace() implements Refusal {}
 
-  /** A CORRUPT alarm holds. */
+  /** A CORRUPT alarm is active. */
   record Corrupt() implements Refusal {}
 
-  /** The keys of another state are coming in, and are not all there yet. */
+  /** An import is in progress. */
   record Restoring() implements Refusal {}
 }

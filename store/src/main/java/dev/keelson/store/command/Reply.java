@@ -52,7 +52,7 @@ public sealed interface Reply {
   /** Done, without further results: compaction, revocation, checkpoints, publishing a member. */
   record Done(long revision) implements Reply {}
 
-  /** What the v2 API's tree answered, its refusals included. */
+  /** The result of a v2 command, which can be a refusal. */
   record Tree(long revision, TreeReply reply) implements Reply {}
 
   record Refused(long revision, Refusal refusal) implements Reply {}

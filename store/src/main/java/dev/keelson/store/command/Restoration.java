@@ -8,13 +8,13 @@ import java.util.List;
  * A part of a state that is imported into a new store. Several members may import the same parts at the same time: each
  * part counts once and in order, and parts of another source are ignored.
  *
- * @param source tells one state from another
- * @param step counts the parts from 0 on
- * @param rows in the order in which they were written; later ones replace earlier ones
- * @param revision of the whole state, with the last part; 0 before
+ * @param source the identity of the imported state
+ * @param step the number of this part, starting at 0
+ * @param rows the rows in the order in which they were written; later ones replace earlier ones
+ * @param revision the revision of the whole state in the last part; 0 in the others
  */
 public record Restoration(Bytes source, long step, List<Row> rows, long revision) {
-  /** One version of a key, or its end; {@code sub} is its place within its revision. */
+  /** One version of a key, or its deletion; {@code sub} is its sub-revision. */
   public record Row(KeyValue kv, long sub, boolean deleted) {}
 
   public Restoration {

@@ -7,7 +7,7 @@ import dev.keelson.store.v2.TreePath;
 import dev.keelson.store.v2.TtlOptions;
 import java.util.List;
 
-/** The bytes of a {@link TreeCommand}: a byte that names it, then its fields in the order of the record. */
+/** Encodes a {@link TreeCommand} as a byte for its kind, then its fields in the order of the record. */
 final class TreeCommandCodec {
   private static final int SET = 1;
   private static final int CREATE = 2;

@@ -1,7 +1,9 @@
 /**
- * The language of the replicated log: commands, replies, and the interface through which replication reaches the store.
+ * Defines and encodes the contents of the replicated log: commands, replies, and the interface through which
+ * replication reaches the store.
  *
- * <p>Enter at {@link dev.keelson.store.command.Command}. Everything here is an immutable value.
+ * <p>Start at {@link dev.keelson.store.command.Command}. Commands and replies are immutable, so any thread may use
+ * them.
  *
  * <p>Knows: the model. Must not know: RocksDB, Ratis, gRPC, clocks.
  */

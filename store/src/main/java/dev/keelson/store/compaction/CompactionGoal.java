@@ -6,10 +6,7 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The revision up to which physical compaction shall go, and how far it is. Shared by requesters, the compacting
- * thread, and those who wait for it.
- */
+/** The target revision of physical compaction, and its progress. Thread-safe. */
 final class CompactionGoal {
   private final ReentrantLock lock = new ReentrantLock();
   private final Condition moved = lock.newCondition();

@@ -12,7 +12,7 @@ import java.util.OptionalInt;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * One bounded step of physical compaction.
+ * Runs physical compaction in bounded steps, on the worker "store-compactor".
  *
  * <p>Every history row was written together with an event under the same stamp, so the events up to R name exactly the
  * history rows that compaction to R removes: there is nothing to search for, and no row of an unchanged key is read.
@@ -28,12 +28,12 @@ final class CompactionStep {
     this.removedBytes = new AtomicLong(Usage.removed(engine.newest()));
   }
 
-  /** See {@link Usage}. Any thread. */
+  /** Returns the removed bytes of {@link Usage}. Thread-safe. */
   long removedBytes() {
     return removedBytes.get();
   }
 
-  /** The last revision that is physically compacted. */
+  /** Returns the last revision that is physically compacted. */
   long done() {
     return progress().done;
   }

@@ -10,7 +10,7 @@ import java.util.OptionalLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Removes compacted rows from disk. The worker "store-compactor" runs the steps; all methods are for any thread. */
+/** Removes compacted rows from disk. The worker "store-compactor" runs the steps; all methods are thread-safe. */
 public final class Compactor implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Compactor.class);
 
@@ -46,7 +46,7 @@ public final class Compactor implements AutoCloseable {
     return step.removedBytes();
   }
 
-  /** Waits until everything that is compacted logically by now is so physically. */
+  /** Waits until the history that is compacted by now has been removed physically. */
   public void await() throws InterruptedException {
     goal.await();
   }

@@ -1,7 +1,7 @@
 /**
  * Physical compaction: removes, in small steps and on each member by itself, the rows that no reader can see any more.
  *
- * <p>Enter at {@link dev.keelson.store.compaction.Compactor}, which owns one worker. It shares only the {@link
+ * <p>Start at {@link dev.keelson.store.compaction.Compactor}, which owns one worker. It shares only the {@link
  * dev.keelson.store.compaction.CompactionGoal} with the applying thread, and touches only older rows.
  *
  * <p>Must not know: commands, replication, readers.

@@ -12,9 +12,12 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
 
-/** The files of a directory, held open so that they can be copied even if another process renames or deletes them. */
+/**
+ * Holds a directory's files open, so that they can be copied even if another process renames or deletes them. One
+ * thread uses an instance.
+ */
 public final class OpenFiles implements AutoCloseable {
-  /** RocksDB's. Closing it would release the lock if this process holds it. */
+  /** RocksDB's lock file. It is skipped, because closing it would release the lock if this process holds it. */
   private static final String LOCK = "LOCK";
 
   private final Map<String, FileChannel> files = new LinkedHashMap<>();

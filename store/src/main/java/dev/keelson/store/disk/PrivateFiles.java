@@ -77,7 +77,7 @@ public final class PrivateFiles {
     });
   }
 
-  /** The same for one file or directory. If that is not permitted, the server continues with a warning. */
+  /** Removes other users' permissions from one file or directory. Only warns if that is not permitted. */
   public static void restrict(Path path) throws IOException {
     Set<PosixFilePermission> before = Files.getPosixFilePermissions(path);
     if (OWNERS.containsAll(before)) {

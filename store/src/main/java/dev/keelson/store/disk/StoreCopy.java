@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
 /**
- * Copies the flushed state of a store that another process may be writing to.
+ * Copies the flushed state of a store that another process may be writing to. One thread uses an instance.
  *
  * <p>RocksDB's manifest lists the files of the state. They never change, and are deleted only after the manifest has
  * dropped them. So if the manifest is the same before and after all files are opened, the open files are that state.

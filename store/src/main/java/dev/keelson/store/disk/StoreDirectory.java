@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 
 /**
  * The store's directory. It has one live state directory, named by the file {@code live}, and temporarily a second one
- * that is being created or removed.
+ * that is being created or removed. After the start, only the applying thread uses an instance.
  *
  * <p>Replacing the state is one rename of that small file. After a crash before it, the old state is live; after it,
  * the new one. The next start deletes the directory that is not live.
@@ -75,7 +75,7 @@ public final class StoreDirectory {
     return target;
   }
 
-  /** Where another state can be made. */
+  /** Returns a free path for another state. */
   public Path spare() throws IOException {
     Path target = directory.resolve(STATE_PREFIX + (number(live) + 1));
     delete(target);
@@ -88,7 +88,7 @@ public final class StoreDirectory {
     point(directory, state.getFileName().toString());
   }
 
-  /** From here on {@code state} is what the next start opens. */
+  /** Makes {@code state} the live one, which the next start opens too. */
   public void makeLive(Path state) throws IOException {
     point(directory, state.getFileName().toString());
     live = state;
@@ -111,7 +111,7 @@ public final class StoreDirectory {
     }
   }
 
-  /** As a crash leaves them between the first two steps of the very first start. */
+  /** Whether all states are empty, as a crash during the very first start leaves them. */
   private static boolean allEmpty(List<Path> states) throws IOException {
     for (Path state : states) {
       try (Stream<Path> files = Files.list(state)) {
@@ -129,7 +129,7 @@ public final class StoreDirectory {
     }
   }
 
-  /** Written aside, made durable, then renamed over the old one: the pointer is whole at every moment. */
+  /** Replaces the pointer file atomically and durably. */
   static void point(Path directory, String name) throws IOException {
     AtomicFile.at(directory.resolve(POINTER)).write(name + "\n");
   }

@@ -1,7 +1,7 @@
 /**
- * Files and directories: forced to disk, readable by nobody else, and the store's own, of which one state is live.
+ * Manages the store's directory, keeps its files private, and copies them.
  *
- * <p>Enter at {@link dev.keelson.store.disk.StoreDirectory}.
+ * <p>Start at {@link dev.keelson.store.disk.StoreDirectory}. Everything runs on the caller's thread.
  *
  * <p>Must not know: what is in the files.
  */

@@ -15,7 +15,7 @@ import org.rocksdb.WriteBatch;
  * row replaces is left out. All earlier rows are outside the heap.
  */
 public final class Batch implements AutoCloseable {
-  /** What a batch may keep of its memory when it is cleared. */
+  /** The size above which clearing a batch also frees its native memory. */
   private static final long BYTES_KEPT_MAX = 4 << 20;
 
   static final int WAITING_ROWS_MAX = 4_096;
@@ -60,12 +60,12 @@ public final class Batch implements AutoCloseable {
     add(Kind.DELETE, key, NO_VALUE);
   }
 
-  /** For a row that was put exactly once: the two annihilate each other as soon as they meet. */
+  /** Deletes a row that was put exactly once. RocksDB drops both the row and the tombstone when they meet. */
   public void deleteOnlyVersion(byte[] key) {
     add(Kind.SINGLE_DELETE, key, NO_VALUE);
   }
 
-  /** {@code from} included, {@code to} excluded. */
+  /** Deletes the rows from {@code from} (included) to {@code to} (excluded). */
   public void deleteRange(byte[] from, byte[] to) {
     try {
       rows().deleteRange(from, to);
@@ -91,7 +91,6 @@ public final class Batch implements AutoCloseable {
     rows.close();
   }
 
-  /** All rows so far. */
   WriteBatch rows() {
     passWaiting();
     return rows;

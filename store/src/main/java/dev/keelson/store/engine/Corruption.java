@@ -5,11 +5,11 @@ import java.util.Locale;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.Status;
 
-/** Tells damage from RocksDB's other failures. */
+/** Distinguishes damage from RocksDB's other failures. */
 final class Corruption {
   private Corruption() {}
 
-  /** The failure, wrapped in {@link DamagedData} if it is damage. */
+  /** Returns the failure, wrapped in {@link DamagedData} if it is damage. */
   static Exception classify(RocksDBException failure) {
     var status = failure.getStatus();
     var message = String.valueOf(failure.getMessage());

@@ -22,7 +22,7 @@ import org.rocksdb.Status;
 import org.rocksdb.WriteOptions;
 
 /**
- * An open database of sorted rows.
+ * An open RocksDB database of sorted rows. Thread-safe, except for {@link #applying}.
  *
  * <p>It stays open as long as it is in use: by its owner, and by every {@link Reading}. So a reader that is still busy
  * while the store is closed or replaced continues undisturbed, and the last user frees the native memory.
@@ -89,7 +89,7 @@ public final class Engine {
     return directory;
   }
 
-  /** For a thread that is going to use the engine beside its owner; false when it is closed already. */
+  /** Acquires a reference, which must be released. Returns false if the engine is closed. */
   public boolean hold() {
     return references.enter();
   }
@@ -106,14 +106,14 @@ public final class Engine {
     }
   }
 
-  /** The owner leaves for good, and work in the background ends. {@code then} runs after the last holder has left. */
+  /** Stops background work, and releases the owner's reference. {@code then} runs after the last one is released. */
   public void retire(Runnable then) {
     afterwards = then;
     db.cancelAllBackgroundWork(true);
     release();
   }
 
-  /** All of {@code batch} or, when it throws, nothing. Visible at once; durable after {@link #flush}. */
+  /** Writes the batch atomically. It is visible at once, and durable after {@link #flush}. */
   public void write(Batch batch) {
     try {
       db.write(writeOptions, batch.rows());
@@ -127,7 +127,7 @@ public final class Engine {
     return newest;
   }
 
-  /** As {@link #newest}, for the applying thread alone, which may pin it. */
+  /** Returns the applying thread's own reading of the newest state, which it may pin. */
   public Reading applying() {
     return applying;
   }
@@ -168,21 +168,21 @@ public final class Engine {
     }
   }
 
-  /** Makes {@link #compactFiles} return early, now and from now on. For an owner that is about to leave. */
+  /** Makes {@link #compactFiles} return early, now and from now on. Called before closing. */
   public void cancelCompactFiles() {
     rewriteOptions.setCanceled(true);
   }
 
-  /** Whether merges of files may start in the background, as they may after {@link #open}. */
+  /** Enables or disables RocksDB's automatic compactions, which are enabled after {@link #open}. */
   public void allowMerges(boolean allowed) {
     try {
       db.setOptions(MutableColumnFamilyOptions.builder().setDisableAutoCompactions(!allowed).build());
     } catch (RocksDBException e) {
-      throw failure("write to", e); // a file with the options
+      throw failure("write to", e); // RocksDB writes its options to a file
     }
   }
 
-  /** The files that flushes have written and that wait for their first merge. */
+  /** Returns the number of files in level 0. */
   public long unmergedFiles() {
     try {
       return Long.parseLong(db.getProperty("rocksdb.num-files-at-level0"));
@@ -191,19 +191,19 @@ public final class Engine {
     }
   }
 
-  /** Files and memory tables. */
+  /** Returns the size of the files and memtables. */
   public long sizeBytes() {
     return property("rocksdb.total-sst-files-size") + property("rocksdb.cur-size-all-mem-tables");
   }
 
-  /** An estimate of what the rows from {@code from} (included) to {@code to} (excluded) take in files. */
+  /** Estimates the size in files of the rows from {@code from} (included) to {@code to} (excluded). */
   public long fileBytes(byte[] from, byte[] to) {
     try (var start = new Slice(from); var end = new Slice(to)) {
       return db.getApproximateSizes(List.of(new Range(start, end)), SizeApproximationFlag.INCLUDE_FILES)[0];
     }
   }
 
-  /** An estimate of what the rows from {@code from} (included) to {@code to} (excluded) take, by looking at few. */
+  /** Estimates the size in files and memtables of the rows from {@code from} (included) to {@code to} (excluded). */
   public long sizeBytes(byte[] from, byte[] to) {
     try (var start = new Slice(from); var end = new Slice(to)) {
       return db.getApproximateSizes(List.of(new Range(start, end)),
@@ -215,7 +215,7 @@ public final class Engine {
     return new StoreFailure("cannot " + doing + " the store in " + directory + ": " + cause.getMessage(), noted(cause));
   }
 
-  /** The damage that an operation has found since the database was opened. */
+  /** Returns the damage that an operation has found since the database was opened. */
   public Optional<String> damage() {
     return Optional.ofNullable(damage);
   }

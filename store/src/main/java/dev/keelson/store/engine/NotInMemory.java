@@ -1,10 +1,10 @@
 package dev.keelson.store.engine;
 
-/** Thrown by reads that may only use memory, when memory alone does not answer them. */
+/** Thrown by a read that must not block, when it would need the disk. */
 public final class NotInMemory extends Exception {
   private static final long serialVersionUID = 1L;
 
   NotInMemory() {
-    super("the read needs disk access", null, false, false); // ordinary, so without a stack
+    super("the read needs disk access", null, false, false); // an expected result, so without a stack trace
   }
 }

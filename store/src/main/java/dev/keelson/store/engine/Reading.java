@@ -10,17 +10,17 @@ import org.rocksdb.Snapshot;
 import org.rocksdb.Status;
 
 /**
- * Read access to the rows: to a snapshot, or to the newest state. Any thread.
+ * Read access to the rows: to a snapshot, or to the newest state. Thread-safe, except for {@link #pin} and
+ * {@link #unpin}.
  *
- * <p>A snapshot is reference-counted: whoever took it and everybody who called {@link #hold} closes it once, after its
- * cursors.
+ * <p>A snapshot is reference-counted: its creator and each caller of {@link #hold} close it once, after its cursors.
  */
 public final class Reading implements AutoCloseable {
   private final Engine engine;
   private final RocksDB db;
   private final ReadOptions options;
   private final @Nullable Snapshot snapshot;
-  private @Nullable Snapshot pin; // the applying thread's, for its own reading
+  private @Nullable Snapshot pin; // only the applying thread uses it
   private final ReferenceCount references;
   private final boolean fillsCache;
 
@@ -54,14 +54,14 @@ public final class Reading implements AutoCloseable {
   }
 
   /**
-   * This reading with the same holders, whose cursors add nothing to the block cache. For rows that are read only once:
-   * they would take all its memory, and push out the blocks that clients need.
+   * Returns a reading with the same reference count, whose cursors do not fill the block cache. Rows that are read only
+   * once would otherwise evict the blocks that clients need.
    */
   public Reading uncached() {
     return new Reading(this);
   }
 
-  /** Shows what there is now until {@link #unpin}, whatever is written. For a reading of whatever is newest. */
+  /** Freezes a reading of the newest state at the current snapshot, until {@link #unpin}. */
   public void pin() {
     Snapshot now = db.getSnapshot();
     options.setSnapshot(now);
@@ -78,7 +78,7 @@ public final class Reading implements AutoCloseable {
     }
   }
 
-  /** For one more holder; false when the last one has closed it. */
+  /** Acquires a reference. Returns false if the reading is closed. */
   public boolean hold() {
     return references.enter();
   }
@@ -91,7 +91,7 @@ public final class Reading implements AutoCloseable {
     }
   }
 
-  /** As {@link #get}, but never waits for the disk. */
+  /** Reads a row from memory, and throws if that would need the disk. */
   public byte @Nullable [] getHeld(byte[] key) throws NotInMemory {
     try (var held = new ReadOptions(options).setReadTier(ReadTier.BLOCK_CACHE_TIER)) {
       return db.get(held, key);
@@ -104,7 +104,7 @@ public final class Reading implements AutoCloseable {
     }
   }
 
-  /** A cursor over the rows from {@code from} (included) to {@code to} (excluded), standing at the first. */
+  /** Opens a cursor at the first of the rows from {@code from} (included) to {@code to} (excluded). */
   public Rows rows(byte[] from, byte[] to) {
     var end = new Slice(to);
     var bounded = new ReadOptions(options).setIterateUpperBound(end).setFillCache(fillsCache);

@@ -4,12 +4,12 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * A reference count for native memory. It starts at one, for the owner; after it has reached zero, nobody can acquire a
- * reference.
+ * reference. Thread-safe.
  */
 final class ReferenceCount {
   private final AtomicInteger count = new AtomicInteger(1);
 
-  /** False when the last holder has left. */
+  /** Acquires a reference. Returns false if the count has reached zero. */
   boolean enter() {
     int seen = count.get();
     while (seen > 0) {
@@ -21,7 +21,7 @@ final class ReferenceCount {
     return false;
   }
 
-  /** True for the last reference; the caller must then close the object. */
+  /** Releases a reference. Returns true for the last one; the caller must then close the object. */
   boolean leave() {
     int left = count.decrementAndGet();
     if (left < 0) {

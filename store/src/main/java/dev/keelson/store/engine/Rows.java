@@ -45,7 +45,7 @@ public final class Rows implements AutoCloseable {
     iterator.seek(key);
   }
 
-  /** The row's key without its first {@code skip} bytes. */
+  /** Returns the row's key without its first {@code skip} bytes. */
   public byte[] key(int skip) {
     int size = iterator.key(keyBuffer);
     if (size > keyBuffer.length) {

@@ -18,19 +18,19 @@ import org.rocksdb.Options;
 /**
  * RocksDB's options, and the native objects behind them.
  *
- * <p>Memory: {@code blockCacheBytes} for blocks, indexes and filters together, since these two live in the cache;
- * memory tables apart, in {@link #MEMTABLES} pieces. With one column family their number is the bound: when all are
- * full, writes wait for the flush, and no write-buffer manager is needed.
+ * <p>{@code blockCacheBytes} covers blocks, indexes and filters. The {@link #MEMTABLES} memtables are separate. With
+ * one column family, their number bounds their memory: when all are full, writes wait for the flush, and no
+ * write-buffer manager is needed.
  *
- * <p>Filters and indexes are cut into pieces of the size of a block. Whole, the filter of a file with a million small
- * rows is larger than a shard of the cache, which then never holds it: each look-up in that file read the whole filter
- * again, and point reads at a million keys were six times slower (docs/decisions/0001-layout-on-disk.md).
+ * <p>Filters and indexes are partitioned into blocks. Otherwise the filter of a file with a million small rows is
+ * larger than a shard of the cache, which then never holds it: each look-up in that file read the whole filter again,
+ * and point reads at a million keys were six times slower (docs/decisions/0001-layout-on-disk.md).
  */
 final class Tuning implements AutoCloseable {
-  /** One takes writes, four are flushed, others let a burst pass. A row finds its place sooner in a small one. */
+  /** The number of memtables: one takes writes, four are flushed, the rest absorb bursts. Small ones insert faster. */
   private static final int MEMTABLES = 8;
 
-  /** Flushed into one file, in which only the newest of a key's current rows is left. */
+  /** The number of memtables flushed into one file, which keeps only the newest of a key's current rows. */
   private static final int MEMTABLES_OF_A_FILE = 4;
 
   /**
@@ -46,8 +46,8 @@ final class Tuning implements AutoCloseable {
   private static final int BLOOM_BITS_PER_KEY = 10;
 
   /**
-   * Part of a memory table for a filter of its own: a read of a key that is not in it saves a fifth of its look-up.
-   * That is 8 bits for a row of 50 bytes. A larger filter misses the processor's cache more often.
+   * The share of a memtable for its Bloom filter: 8 bits for a row of 50 bytes. It saves a fifth of the lookup of an
+   * absent key. A larger filter misses the CPU cache more often.
    */
   private static final double MEMTABLE_BLOOM_RATIO = 0.02;
 
@@ -102,7 +102,7 @@ final class Tuning implements AutoCloseable {
     options.setMinWriteBufferNumberToMerge(MEMTABLES_OF_A_FILE);
     options.setMemtablePrefixBloomSizeRatio(MEMTABLE_BLOOM_RATIO);
     options.setMemtableWholeKeyFiltering(true);
-    // What is about to be merged again is not worth it.
+    // Only the last level is compressed, because the others are soon merged again.
     options.setCompressionType(CompressionType.NO_COMPRESSION);
     options.setBottommostCompressionType(CompressionType.LZ4_COMPRESSION);
     options.setLevel0FileNumCompactionTrigger(FILES_BEFORE_MERGE);

@@ -1,7 +1,8 @@
 /**
- * RocksDB, and the only package that knows it: column layout, batches, snapshots, cursors, checkpoints.
+ * Wraps RocksDB's batches, snapshots, cursors and checkpoints. No other package uses RocksDB.
  *
- * <p>The applying thread writes; any thread reads under a snapshot. Every access keeps the engine open.
+ * <p>Start at {@link dev.keelson.store.engine.Engine}. The applying thread and the compactor write; any thread reads
+ * under a snapshot. Every access keeps the engine open.
  *
  * <p>Must not know: revisions, commands, replication.
  */

@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.TreeSet;
 
-/** A deadline for each id, ordered by time. */
+/** A deadline for each id, ordered by time. Only its {@link Lessor} uses it. */
 final class Deadlines {
   private record Deadline(long atNanos, long id) implements Comparable<Deadline> {
     @Override
@@ -18,7 +18,7 @@ final class Deadlines {
   private final TreeSet<Deadline> order = new TreeSet<>();
   private final Map<Long, Deadline> byId = new HashMap<>();
 
-  /** Replaces the moment that {@code id} had. */
+  /** Sets or replaces the deadline of {@code id}. */
   void set(long id, long atNanos) {
     remove(id);
     var deadline = new Deadline(atNanos, id);
@@ -42,7 +42,7 @@ final class Deadlines {
     return order.isEmpty() ? OptionalLong.empty() : OptionalLong.of(order.first().atNanos);
   }
 
-  /** Takes the first one out if it is due. */
+  /** Removes and returns the earliest id if it is due. */
   OptionalLong takeDue(long nowNanos) {
     if (order.isEmpty() || order.first().atNanos > nowNanos) {
       return OptionalLong.empty();

@@ -9,7 +9,8 @@ import java.util.Map;
 import java.util.OptionalLong;
 
 /**
- * Knows when leases expire, but only on the leader; other members do not keep times.
+ * Tracks when leases expire, on the leader only. Not thread-safe: only the loop of the API's {@code LeaseKeeper} calls
+ * it.
  *
  * <p>All times are monotonic nanoseconds of one clock that the caller chooses.
  */
@@ -21,7 +22,7 @@ public final class Lessor {
 
   private final Map<Long, Running> leases = new HashMap<>();
 
-  /** When to name a lease as expired: its end, or the next try after it was named. */
+  /** When to report each lease as expired: at its expiry, or at the next retry after a report. */
   private final Deadlines ends = new Deadlines();
 
   private final Deadlines checkpoints = new Deadlines();
@@ -29,7 +30,7 @@ public final class Lessor {
 
   /**
    * Becomes primary: every lease starts its (remaining) TTL again, later by {@code extensionNanos}. Where more than
-   * {@code Limits.LEASE_EXPIRIES_PER_SECOND_MAX} would then end within one second, the later ones are spread out.
+   * {@code Limits.LEASE_EXPIRIES_PER_SECOND_MAX} would then expire within one second, the later ones are spread out.
    */
   public void promote(List<Lease> replicated, long nowNanos, long extensionNanos) {
     demote();
@@ -83,20 +84,20 @@ public final class Lessor {
     return OptionalLong.of(lease.ttlSeconds);
   }
 
-  /** What is left, in nanoseconds, not below 0; empty for an unknown lease. */
+  /** Returns the remaining time, at least 0; empty for an unknown lease. */
   public OptionalLong remainingNanos(long id, long nowNanos) {
     Running lease = leases.get(id);
     return lease == null ? OptionalLong.empty() : OptionalLong.of(Math.max(0, lease.endNanos - nowNanos));
   }
 
-  /** Leases that have ended and were not named within the last retry interval, earliest first, at most {@code max}. */
+  /** Returns up to {@code max} expired leases, earliest first. Each is returned again after the retry interval. */
   public List<Long> expired(long nowNanos, int max) {
     List<Long> named = take(ends, nowNanos, max);
     named.forEach(id -> ends.set(id, nowNanos + Limits.EXPIRED_RETRY.toNanos()));
     return named;
   }
 
-  /** Leases whose remaining TTL is due for a checkpoint, with that remaining TTL; 0 = the full one again. */
+  /** Returns the leases that are due for a checkpoint, with their remaining TTL; 0 stands for the full TTL. */
   public List<Lease> dueForCheckpoint(long nowNanos, int max) {
     var due = new ArrayList<Lease>();
     for (long id : take(checkpoints, nowNanos, max)) {
@@ -108,7 +109,7 @@ public final class Lessor {
     return due;
   }
 
-  /** These checkpoints may not have come into the log: what is replicated may still be an older remainder. */
+  /** Schedules a retry of checkpoints that may not have reached the log. */
   public void checkpointsLost(List<Lease> lost, long nowNanos) {
     for (Lease lease : lost) {
       Running known = leases.get(lease.id());
@@ -119,12 +120,12 @@ public final class Lessor {
     }
   }
 
-  /** When {@link #expired} will have something to name; empty while there are no leases. */
+  /** Returns when {@link #expired} will next have a result; empty while there are no leases. */
   public OptionalLong nextEndNanos() {
     return ends.firstNanos();
   }
 
-  /** When {@link #dueForCheckpoint} will have something to name. */
+  /** Returns when the next checkpoint is due. */
   public OptionalLong nextCheckpointNanos() {
     return checkpoints.firstNanos();
   }

@@ -2,15 +2,15 @@ package dev.keelson.store.lease;
 
 import java.time.Duration;
 
-/** Every bound of lease book-keeping. */
+/** The limits of lease expiry, which are the same as etcd's. */
 final class Limits {
-  /** Each expiry is a log entry of its own; as etcd's lease revoke rate. */
+  /** The highest rate of expiries, each of which is a separate command. */
   static final int LEASE_EXPIRIES_PER_SECOND_MAX = 1_000;
 
-  /** A revocation that was proposed and not seen since is proposed again; as etcd. So is a checkpoint that failed. */
+  /** The delay before an unapplied revocation or a failed checkpoint is proposed again. */
   static final Duration EXPIRED_RETRY = Duration.ofSeconds(3);
 
-  /** Shorter leases lose less than this at a change of leaders and are not worth a log entry; as etcd. */
+  /** The period of checkpoints. Shorter leases get none, because a leader change extends them by less than this. */
   static final Duration CHECKPOINT_INTERVAL = Duration.ofMinutes(5);
 
   private Limits() {}

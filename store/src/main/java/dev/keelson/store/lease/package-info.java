@@ -1,7 +1,7 @@
 /**
- * Expiry times of leases, by the leader's clock.
+ * Tracks the expiry times of leases, by the leader's clock.
  *
- * <p>Enter at {@link dev.keelson.store.lease.Lessor}. Time is a parameter; one thread at a time.
+ * <p>Start at {@link dev.keelson.store.lease.Lessor}. The caller passes in the time, and calls from one thread.
  *
  * <p>Must not know: clocks, threads, replication, RocksDB.
  */

@@ -16,7 +16,7 @@ public final class Inbox<T> {
   private final Consumer<T> each;
   private final Runnable afterwards;
 
-  /** On the loop: {@code each} for everything that waited, then {@code afterwards} once. */
+  /** The loop calls {@code each} for every waiting item, and then {@code afterwards} once. */
   public Inbox(Loop loop, Consumer<T> each, Runnable afterwards) {
     this.loop = loop;
     this.each = each;

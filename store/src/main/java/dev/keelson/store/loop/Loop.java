@@ -8,34 +8,35 @@ import org.jspecify.annotations.Nullable;
 /** Runs every task on one thread, in order. State reached only from here needs no lock. */
 public interface Loop extends AutoCloseable {
   /**
-   * Runs {@code task} after everything posted before. Any thread; never waits. After {@link #close} tasks are dropped.
+   * Runs {@code task} after everything posted before. Thread-safe; never blocks. After {@link #close} tasks are
+   * dropped.
    *
    * @throws IllegalStateException when more tasks wait than any correct use can cause
    */
   void post(Runnable task);
 
-  /** Runs {@code task} once, after {@code delay}. The loop only. */
+  /** Runs {@code task} once, after {@code delay}. Must be called on the loop. */
   Timer after(Duration delay, Runnable task);
 
-  /** Hands what becomes of {@code future} to {@code taker}, here. One of the two is null. Any thread. */
+  /** Passes the future's result or failure to {@code taker} on the loop; the other argument is null. Thread-safe. */
   default <T> void deliver(CompletableFuture<T> future, BiConsumer<@Nullable T, @Nullable Throwable> taker) {
     CompletableFuture<T> _ = future.whenComplete((value, failure) -> post(() -> taker.accept(value, failure)));
   }
 
-  /** First line of every method that touches loop-owned state. */
+  /** Throws unless the caller is the loop. Methods that use the loop's state call it first. */
   void assertOwned();
 
-  /** Ends the loop after everything posted before, and waits for that, but not for long and not on the loop itself. */
+  /** Stops the loop after the tasks posted so far. Waits briefly for that, unless the caller is the loop. */
   @Override
   void close();
 
   /** A task that waits for its time. */
   @FunctionalInterface
   interface Timer {
-    /** Nothing waits, nothing to cancel. */
+    /** A timer without a task. */
     Timer NONE = () -> {};
 
-    /** Forgets the task; does nothing when it has run. The loop only. */
+    /** Cancels the task unless it has run. Must be called on the loop. */
     void cancel();
   }
 }

@@ -10,10 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A loop on a platform thread of its own. */
 public final class ThreadLoop implements Loop {
-  /**
-   * Far more than correct use can cause: every caller has a limited number of tasks in flight, some three for each open
-   * stream.
-   */
+  /** The most queued tasks. Correct use stays far below it, at about three tasks for each open stream. */
   static final int TASKS_MAX = 1 << 20;
 
   /** A task takes microseconds; a member has two seconds to stop. */

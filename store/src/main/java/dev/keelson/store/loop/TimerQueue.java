@@ -5,7 +5,7 @@ import java.util.OptionalLong;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 
-/** Tasks ordered by their time; those of the same time in the order in which they were added. Owned by its loop. */
+/** Tasks ordered by their time, and then by insertion. Only the loop that owns it uses it. */
 public final class TimerQueue {
   private record Entry(long atNanos, long order, Runnable task) {}
 
@@ -19,12 +19,12 @@ public final class TimerQueue {
     return () -> entries.remove(entry);
   }
 
-  /** When the first task is due; empty when none waits. */
+  /** Returns when the first task is due; empty when none waits. */
   public OptionalLong nextNanos() {
     return entries.isEmpty() ? OptionalLong.empty() : OptionalLong.of(entries.first().atNanos());
   }
 
-  /** Hands over what is due, earliest first; tasks that come meanwhile wait for the next call. */
+  /** Runs the due tasks, earliest first. Tasks added meanwhile wait for the next call. */
   public void due(long nowNanos, Consumer<Runnable> runner) {
     long ordersBefore = ordered;
     while (!entries.isEmpty() && entries.first().atNanos() <= nowNanos && entries.first().order() < ordersBefore) {

@@ -24,7 +24,7 @@ public final class Bytes implements Comparable<Bytes> {
     return wrap(text.getBytes(StandardCharsets.UTF_8));
   }
 
-  /** The bytes themselves, not a copy. For reading only. */
+  /** Returns the array without a copy. It must not be changed. */
   public byte[] array() {
     return array;
   }
@@ -37,7 +37,7 @@ public final class Bytes implements Comparable<Bytes> {
     return array.length == 0;
   }
 
-  /** The least byte string greater than this one: itself with a zero byte at the end. */
+  /** Returns the least byte string greater than this one: itself with a zero byte at the end. */
   public Bytes successor() {
     return new Bytes(Arrays.copyOf(array, array.length + 1));
   }
@@ -81,7 +81,7 @@ public final class Bytes implements Comparable<Bytes> {
     return known;
   }
 
-  /** Text when all of it is printable ASCII, hexadecimal otherwise. For logs and test failures. */
+  /** Returns text if all bytes are printable ASCII, and hexadecimal otherwise. */
   @Override
   public String toString() {
     for (byte b : array) {

@@ -6,7 +6,7 @@ import java.util.List;
  * All events of one revision, in the order of their sub-revisions.
  *
  * @param spilled true when the commit was too large to hold ({@code Limits.COMMIT_EVENTS_HELD_MAX}): {@code events} is
- *     then empty and whoever wants them reads them from history
+ *     then empty and must be read from history
  */
 public record Commit(long revision, List<Event> events, boolean spilled) {
   public Commit {

@@ -12,7 +12,9 @@ public record KeyRange(Bytes from, Optional<Bytes> to) {
 
   public static final KeyRange ALL = new KeyRange(Bytes.EMPTY, Optional.empty());
 
-  /** From etcd's pair: no end = that key alone, end {@code \0} = all keys from {@code key} on. */
+  /**
+   * Converts etcd's key and range end. An empty end means that key alone, and {@code \0} all keys from {@code key} on.
+   */
   public static KeyRange of(Bytes key, Bytes rangeEnd) {
     if (rangeEnd.isEmpty()) {
       return single(key);
@@ -27,13 +29,13 @@ public record KeyRange(Bytes from, Optional<Bytes> to) {
     return new KeyRange(key, Optional.of(key.successor()));
   }
 
-  /** True when exactly one key fits: {@code to} is the successor of {@code from}. */
+  /** Whether the range has exactly one key: {@code to} is the successor of {@code from}. */
   public boolean isSingle() {
     return to.isPresent() && to.get().size() == from.size() + 1 && to.get().array()[from.size()] == 0
         && to.get().startsWith(from);
   }
 
-  /** True when every key fits; the empty string is no key. */
+  /** Whether the range contains every key. The empty string is not a key. */
   public boolean isAll() {
     return to.isEmpty() && from.compareTo(ZERO) <= 0;
   }

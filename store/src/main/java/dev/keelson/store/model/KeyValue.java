@@ -3,7 +3,7 @@ package dev.keelson.store.model;
 import java.util.Arrays;
 
 /**
- * One version of one key.
+ * One version of one key. Immutable.
  *
  * <p>Implementation note: the numbers and the value are kept as the tail of etcd's {@code mvccpb.KeyValue} message
  * (fields 2 to 6 in ascending order, zero values left out), which is also what the store writes to disk. A range
@@ -38,12 +38,12 @@ public final class KeyValue {
     return new KeyValue(key, tail, 0);
   }
 
-  /** What a DELETE event carries: the key and the revision that deleted it, all else zero. */
+  /** Creates the key-value of a DELETE event, which has only the key and the revision of the deletion. */
   public static KeyValue tombstone(Bytes key, long modRevision) {
     return of(key, 0, modRevision, 0, Bytes.EMPTY, 0);
   }
 
-  /** From a stored row: the tail is {@code row} from {@code tailStart} to its end. Takes the array over. */
+  /** Wraps a stored row without a copy. The tail is {@code row} from {@code tailStart} to its end. */
   public static KeyValue ofTail(Bytes key, byte[] row, int tailStart) {
     return new KeyValue(key, row, tailStart);
   }
@@ -83,7 +83,7 @@ public final class KeyValue {
     return of(key, createRevision(), modRevision(), version(), Bytes.EMPTY, lease());
   }
 
-  /** Bytes of the whole {@code mvccpb.KeyValue} message, without a tag or length in front of it. */
+  /** Returns the size of the whole {@code mvccpb.KeyValue} message, without a tag or length in front of it. */
   public int wireSize() {
     return bytesField(key.size()) + tailSize();
   }
@@ -127,7 +127,7 @@ public final class KeyValue {
     return at < 0 ? 0 : Varint.read(tail, at);
   }
 
-  /** Where the content of the field with {@code tag} starts, or -1 when it is absent. */
+  /** Returns where the content of the field with {@code tag} starts, or -1 when it is absent. */
   private int find(int tag) {
     int at = tailStart;
     while (at < tail.length) {

@@ -21,7 +21,7 @@ public final class Varint {
     return next;
   }
 
-  /** The varint that starts at {@code at}; its length is {@link #size} of the result. */
+  /** Reads the varint that starts at {@code at}; its length is {@link #size} of the result. */
   public static long read(byte[] source, int at) {
     long value = 0;
     int next = at;

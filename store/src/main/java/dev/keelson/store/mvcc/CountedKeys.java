@@ -13,12 +13,12 @@ import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keys whose counts build on earlier ones. Every page of a range reports how many keys remain, so counting them each
- * time would make paging quadratic. Instead, a page leaves the count of the keys after it for the next page, which
+ * A key space that reuses earlier range counts. Every page of a range reports how many keys remain, so counting them
+ * each time would make paging quadratic. Instead, a page leaves the count of the keys after it for the next page, which
  * corrects it by the events in between if it reads another revision.
  *
- * @param keys those of {@code reading} at {@code revision}
- * @param state that of {@code reading}
+ * @param keys the keys of {@code reading} at {@code revision}
+ * @param state the state row of {@code reading}
  */
 public record CountedKeys(KeySpace keys, long revision, Reading reading, StateRow state, KnownCounts known)
     implements KeySpace {
@@ -54,14 +54,14 @@ public record CountedKeys(KeySpace keys, long revision, Reading reading, StateRo
     return total;
   }
 
-  /** The keys of {@code range} before {@code end}. From one page to the next, there are one or two. */
+  /** Counts the keys of {@code range} before {@code end}. Between consecutive pages, there are one or two. */
   private long countUpTo(Bytes end, KeyRange range, Bytes restFrom, long before) {
     return end.compareTo(restFrom) < 0
         ? keys.count(new KeyRange(range.from(), Optional.of(end)))
         : before + keys.count(new KeyRange(restFrom, Optional.of(end)));
   }
 
-  /** The keys of that count's range at this revision; empty if counting them again is cheaper. */
+  /** Adjusts a cached count to this revision; empty if counting again is cheaper. */
   private OptionalLong atRevision(Count count) {
     long first = Math.min(count.revision(), revision) + 1;
     long last = Math.max(count.revision(), revision);

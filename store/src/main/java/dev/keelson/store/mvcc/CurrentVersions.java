@@ -7,7 +7,7 @@ import dev.keelson.store.model.KeyRange;
 import dev.keelson.store.row.RowKey;
 import org.jspecify.annotations.Nullable;
 
-/** The current rows of a range. */
+/** Iterates over the current versions of a range. */
 final class CurrentVersions implements Versions {
   private final @Nullable Rows rows;
 

@@ -5,7 +5,7 @@ import dev.keelson.store.model.Bytes;
 import dev.keelson.store.model.KeyValue;
 import org.jspecify.annotations.Nullable;
 
-/** One scan over the range of a query in key order, with its filters, up to a maximum number of rows. */
+/** Scans the range of a query in key order, with its filters and a row limit. One thread at a time uses it. */
 public final class KeyOrderScan implements AutoCloseable {
   private final KeySpace keys;
   private final RangeQuery query;
@@ -16,7 +16,7 @@ public final class KeyOrderScan implements AutoCloseable {
   private boolean more;
   private Bytes last;
 
-  /** {@code takeMax} 0 or less = all. */
+  /** A {@code takeMax} of 0 or less means no limit. */
   public KeyOrderScan(KeySpace keys, RangeQuery query, long takeMax) {
     this.keys = keys;
     this.query = query;
@@ -26,8 +26,8 @@ public final class KeyOrderScan implements AutoCloseable {
   }
 
   /**
-   * The next row that passes the filters; null if there is none or the limit is reached. Values are included if the
-   * query needs them.
+   * Returns the next row that passes the filters; null if there is none or the limit is reached. Values are included if
+   * the query needs them.
    */
   public @Nullable KeyValue next() {
     while (!more) {
@@ -51,12 +51,12 @@ public final class KeyOrderScan implements AutoCloseable {
     return null;
   }
 
-  /** After the end: whether a row that passes was left. */
+  /** Whether the limit left out a matching row. Valid after the scan has ended. */
   public boolean more() {
     return more;
   }
 
-  /** After the end: all keys of the range, whatever passed. */
+  /** Counts all keys of the range, regardless of filters and limit. Valid after the scan has ended. */
   public long count() {
     return more ? keys.count(query.range(), last.successor(), seen) : seen;
   }

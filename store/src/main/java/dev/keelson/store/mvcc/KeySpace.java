@@ -6,10 +6,10 @@ import org.jspecify.annotations.Nullable;
 
 /** All keys as of one revision, each with the version that is visible there. */
 public interface KeySpace {
-  /** Null when the key is not there. */
+  /** Returns null if the key does not exist. */
   @Nullable Version get(Bytes key);
 
-  /** Must be closed. */
+  /** Opens a scan, which the caller must close. */
   Versions scan(KeyRange range);
 
   default long count(KeyRange range) {
@@ -22,7 +22,7 @@ public interface KeySpace {
     return count;
   }
 
-  /** The keys of a range, of which the caller has found {@code before} ahead of {@code restFrom}. */
+  /** Counts the keys of a range, given that {@code before} of them precede {@code restFrom}. */
   default long count(KeyRange range, Bytes restFrom, long before) {
     return before + count(new KeyRange(restFrom, range.to()));
   }

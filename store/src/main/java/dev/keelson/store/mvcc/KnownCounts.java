@@ -10,8 +10,8 @@ import java.util.Optional;
 import java.util.SequencedSet;
 
 /**
- * The latest counts of large ranges in one state of the store. A count at a revision never changes, so writes
- * invalidate nothing. Any thread.
+ * Caches the latest key counts of large ranges in one state of the store. A count at a revision never changes, so
+ * writes invalidate nothing. Thread-safe.
  */
 public final class KnownCounts {
   /** The oldest first. */
@@ -21,8 +21,8 @@ public final class KnownCounts {
   record Count(KeyRange range, long revision, long keys) {}
 
   /**
-   * The count that covers most of {@code range}, up to its end; among equals, the one nearest to {@code revision}. Only
-   * counts from revision {@code first} to {@code last} are considered.
+   * Returns the count that covers most of {@code range}, up to its end; among equals, the one nearest to
+   * {@code revision}. Only counts from revision {@code first} to {@code last} are considered.
    */
   synchronized Optional<Count> within(KeyRange range, long revision, long first, long last) {
     return counts.stream()

@@ -11,7 +11,7 @@ final class MergedVersions implements Versions {
   private final CurrentVersions current;
   private final SupersededVersions superseded;
   private final long revision;
-  /** May be too new. */
+  /** The next current version, which may be newer than the revision. */
   private @Nullable Version nextCurrent;
 
   MergedVersions(CurrentVersions current, SupersededVersions superseded, long revision) {

@@ -12,7 +12,7 @@ public final class NewestKeys implements KeySpace {
   private final Reading reading;
   private final long keyCount;
 
-  /** {@code keyCount} is that of the whole space, as the state row of the same reading has it. */
+  /** {@code keyCount} is the number of all keys, from the state row of the same reading. */
   public NewestKeys(Reading reading, long keyCount) {
     this.reading = reading;
     this.keyCount = keyCount;

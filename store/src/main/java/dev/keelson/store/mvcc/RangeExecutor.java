@@ -19,7 +19,7 @@ import java.util.Optional;
 public final class RangeExecutor {
   private RangeExecutor() {}
 
-  /** Why the store of ({@code current}, {@code compactedTo}) cannot read at {@code revision}. */
+  /** Returns the refusal if {@code revision} is compacted or in the future. */
   public static Optional<Refusal> refusal(long revision, long current, long compactedTo) {
     if (revision > current) {
       return Optional.of(new Refusal.FutureRevision(revision, current));
@@ -30,14 +30,14 @@ public final class RangeExecutor {
     return Optional.empty();
   }
 
-  /** True when the answer comes in key order and can be given row by row. */
+  /** Whether the result is in key order, and so can be streamed. */
   public static boolean inKeyOrder(RangeQuery query) {
     return query.target() == RangeQuery.Target.KEY && query.order() != RangeQuery.Order.DESCEND;
   }
 
   /**
-   * The whole result in memory; unusable if it has exceeded its limit. {@code revision} is the store's revision for the
-   * response.
+   * Builds the whole result in memory. It is incomplete if the budget is exceeded. {@code revision} is the store's
+   * revision for the response.
    */
   public static RangeResult hold(KeySpace keys, RangeQuery query, long revision, ResultBudget budget) {
     if (query.countOnly()) {
@@ -71,12 +71,12 @@ public final class RangeExecutor {
     }
   }
 
-  /** A row as the query wants to see it. */
+  /** Drops the value if the query wants only keys. */
   public static KeyValue shown(RangeQuery query, KeyValue kv) {
     return query.keysOnly() ? kv.withoutValue() : kv;
   }
 
-  /** How many rows a query fetches that sorts: 0 = everything. */
+  /** Returns how many rows a sorting query fetches; 0 means all. */
   public static long fetchMax(RangeQuery query) {
     long limit = Math.max(query.limit(), 0);
     boolean everything = limit == 0 || limit == Long.MAX_VALUE || query.order() != RangeQuery.Order.NONE

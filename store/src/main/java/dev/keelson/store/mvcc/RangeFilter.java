@@ -3,7 +3,7 @@ package dev.keelson.store.mvcc;
 import dev.keelson.store.command.RangeQuery;
 import dev.keelson.store.model.KeyValue;
 
-/** The minimum and maximum revisions of a query; 0 means no limit. */
+/** Applies the minimum and maximum revisions of a query; 0 means no limit. */
 final class RangeFilter {
   private RangeFilter() {}
 

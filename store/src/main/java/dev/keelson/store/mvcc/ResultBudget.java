@@ -5,18 +5,18 @@ import dev.keelson.store.model.Limits;
 
 /** Counts the memory of a result that is built in memory, against its limit. Used by one thread. */
 public final class ResultBudget {
-  /** What a row takes in objects, beside its bytes. */
+  /** The heap overhead of one row. */
   private static final int ROW_OVERHEAD_BYTES = 100;
 
   private long leftBytes = Limits.ANSWER_BYTES_HELD_MAX;
   private boolean exceeded;
 
-  /** False when the answer has become too long; it stays so. */
+  /** Adds a row. Returns false from the first time that the limit is exceeded. */
   public boolean take(KeyValue row) {
     return take((long) ROW_OVERHEAD_BYTES + row.wireSize());
   }
 
-  /** {@code bytes} below 0 were taken before and are free again. */
+  /** A negative size returns memory to the budget. */
   boolean take(long bytes) {
     leftBytes -= bytes;
     exceeded |= leftBytes < 0;

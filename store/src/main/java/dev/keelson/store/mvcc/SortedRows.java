@@ -10,10 +10,10 @@ import java.util.PriorityQueue;
 
 /**
  * Sorts rows as a query requests. With a limit it never holds more rows than that. When the result becomes too large,
- * it drops the values, unless they are the sort key.
+ * it drops the values, unless they are the sort key. One request's thread uses an instance.
  */
 public final class SortedRows {
-  /** What a row takes in objects, beside its bytes. */
+  /** The heap overhead of one row. */
   private static final int ROW_OVERHEAD_BYTES = 100;
 
   private final RangeQuery query;
@@ -26,14 +26,18 @@ public final class SortedRows {
   private boolean hasNoValues;
   private boolean dropped;
 
-  /** @param wireBytes what it takes in the answer */
+  /**
+   * @param wireBytes the row's size in the response
+   */
   private record Row(KeyValue kv, int wireBytes) {
     private long heldBytes() {
       return (long) ROW_OVERHEAD_BYTES + kv.wireSize();
     }
   }
 
-  /** @param wireBytesMax how long an answer may be whose values are kept here */
+  /**
+   * @param wireBytesMax the response size above which the values are dropped
+   */
   public SortedRows(RangeQuery query, long wireBytesMax) {
     this.query = query;
     this.max = Math.max(query.limit(), 0);
@@ -54,22 +58,21 @@ public final class SortedRows {
     }
   }
 
-  /** Whether there were more than the limit. */
+  /** Whether the limit left out any rows. */
   public boolean dropped() {
     return dropped;
   }
 
-  /** Whether the rows are without their values. */
   public boolean hasNoValues() {
     return hasNoValues;
   }
 
-  /** What this takes in memory, about. */
+  /** Estimates the heap size of the rows. */
   public long heldBytes() {
     return heldBytes;
   }
 
-  /** What the rows take in an answer, each with tag and length. */
+  /** Returns the size of the rows in a response, each with tag and length. */
   public long wireBytes() {
     return wireBytes;
   }
@@ -101,7 +104,7 @@ public final class SortedRows {
     wireBytes -= row.wireBytes;
   }
 
-  /** Where etcd leaves the order of equals open, it is that of their keys. */
+  /** Breaks ties by key, where etcd leaves the order undefined. */
   private static Comparator<KeyValue> order(RangeQuery query) {
     Comparator<KeyValue> ascending = switch (query.target()) {
       case KEY -> Comparator.comparing(KeyValue::key);

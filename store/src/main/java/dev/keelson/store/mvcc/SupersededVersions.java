@@ -7,7 +7,7 @@ import dev.keelson.store.model.KeyRange;
 import dev.keelson.store.row.RowKey;
 import org.jspecify.annotations.Nullable;
 
-/** Superseded versions of a range that are visible at a given revision. */
+/** Iterates over a range's superseded versions that are visible at a revision. One thread at a time uses it. */
 final class SupersededVersions implements AutoCloseable {
   private final @Nullable Rows rows;
   private final long revision;
@@ -22,7 +22,7 @@ final class SupersededVersions implements AutoCloseable {
     readKey();
   }
 
-  /** The next version whose key is not after {@code last}, or null. If {@code last} is null, there is no bound. */
+  /** Returns the next version with a key up to {@code last}, or null. A null {@code last} means no bound. */
   @Nullable Version nextUpTo(@Nullable Bytes last) {
     while (rows != null && key != null && (last == null || key.compareTo(last) <= 0)) {
       Version version = supersededAt > revision ? new Version(key, rows.value()) : null;

@@ -36,7 +36,7 @@ public record TxnBranches(boolean succeeded, List<Step> steps) {
         : new Step.Do(operation);
   }
 
-  /** All operations on the way, those of nested transactions included, in order. */
+  /** Returns the operations of the chosen branches in order, including those of nested transactions. */
   public Stream<Operation> operations() {
     return steps.stream().flatMap(step -> switch (step) {
       case Step.Do(var operation) -> Stream.of(operation);
@@ -44,14 +44,14 @@ public record TxnBranches(boolean succeeded, List<Step> steps) {
     });
   }
 
-  /** The first objection of {@code check} to an operation on the way. */
+  /** Returns the first refusal that {@code check} gives for one of the operations. */
   public Optional<Refusal> firstRefusal(Function<Operation, Optional<Refusal>> check) {
     return operations().map(check).flatMap(Optional::stream).findFirst();
   }
 
   /**
-   * Why a range on the way cannot be read. Unlike alone, a range inside a transaction takes only 0 for "current", so a
-   * negative revision is older than any compaction (etcd 3.4: -5 is refused even before the first one).
+   * Returns the refusal for the first range with an unreadable revision. Inside a transaction, only 0 means "current",
+   * so a negative revision is older than any compaction (etcd 3.4: -5 is refused even before the first one).
    */
   public Optional<Refusal> rangeRefusal(long current, long compactedTo) {
     return firstRefusal(operation -> operation instanceof Operation.Range(var query) && query.revision() != 0

@@ -7,13 +7,13 @@ import dev.keelson.store.model.Varint;
 /**
  * One version of one key as a row stores it: the sub-revision that created it, then the tail of its {@link KeyValue}.
  *
- * <p>The same row is first the key's current version and later, unchanged, part of the history.
+ * <p>The same row is first the key's current version and later, unchanged, part of the history. Immutable.
  */
 public final class Version {
   private final Bytes key;
   private final byte[] row;
 
-  /** Takes {@code row} over. */
+  /** Wraps {@code row} without a copy. */
   public Version(Bytes key, byte[] row) {
     this.key = key;
     this.row = row;
@@ -31,7 +31,7 @@ public final class Version {
     return key;
   }
 
-  /** For reading only. */
+  /** Returns the array without a copy. It must not be changed. */
   public byte[] row() {
     return row;
   }

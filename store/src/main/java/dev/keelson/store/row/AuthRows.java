@@ -16,7 +16,7 @@ import java.util.function.Function;
 public final class AuthRows {
   private AuthRows() {}
 
-  /** All there is. */
+  /** Reads the settings, and all users and roles. */
   public static AuthState read(Reading reading) {
     byte[] rest = reading.get(RowKey.auth());
     if (rest == null) {
@@ -28,7 +28,7 @@ public final class AuthRows {
         all(reading, RowKey.roleStart(), RowKey.roleEnd(), AuthRows::role, Role::name));
   }
 
-  /** Everything but users and roles. */
+  /** Encodes the global settings. */
   public static byte[] rest(AuthState state) {
     return new FieldWriter().octet(state.enabled() ? 1 : 0).number(state.revision()).bytes(state.secret())
         .toByteArray();

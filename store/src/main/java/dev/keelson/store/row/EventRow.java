@@ -6,9 +6,9 @@ import java.util.Arrays;
 /** Encodes an event: what one sub-revision did to one key. */
 public record EventRow(long revision, int sub, Kind kind, Bytes key) {
   public enum Kind {
-    /** A put of a key that was not there: supersedes nothing. */
+    /** A put of a new key. */
     CREATED((byte) 0),
-    /** A put of a key that was there. */
+    /** A put of an existing key. */
     UPDATED((byte) 1),
     DELETED((byte) 2);
 

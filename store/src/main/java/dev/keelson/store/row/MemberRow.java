@@ -5,7 +5,7 @@ import dev.keelson.store.command.CommandCodec;
 import dev.keelson.store.model.Member;
 import java.util.List;
 
-/** Encodes a member: as the command that would add it. */
+/** Encodes a member as the command that would add it. */
 public final class MemberRow {
   private MemberRow() {}
 

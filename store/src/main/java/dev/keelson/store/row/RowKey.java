@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 
 /**
- * The key of every kind of row. One byte names the space; all numbers are big-endian, so that rows sort by them.
+ * Builds the key of every kind of row. One byte names the kind; all numbers are big-endian, so that rows sort by them.
  *
  * <pre>
  * a ‖ lease(8) ‖ user key               → nothing                     keys attached to a lease
@@ -46,7 +46,7 @@ public final class RowKey {
     return spaced('c', key.array());
   }
 
-  /** Where the current rows of {@code range} end. */
+  /** Returns the exclusive end of the current rows of {@code range}. */
   public static byte[] currentEnd(KeyRange range) {
     return end('c', range.to());
   }
@@ -59,19 +59,19 @@ public final class RowKey {
     return end('k', range.to());
   }
 
-  /** The row of the version of {@code key} that ({@code revision}, {@code sub}) superseded. */
+  /** Returns the row key of the version of {@code key} that ({@code revision}, {@code sub}) superseded. */
   public static byte[] history(Bytes key, long revision, int sub) {
     byte[] row = escaped(key, STAMP_BYTES);
     putStamp(row, row.length - STAMP_BYTES, revision, sub);
     return row;
   }
 
-  /** Where the history of {@code key} begins; it sorts after all history of smaller keys. */
+  /** Returns where the history of {@code key} begins; it sorts after all history of smaller keys. */
   public static byte[] historyStart(Bytes key) {
     return escaped(key, 0);
   }
 
-  /** Just behind the history of {@code key}. */
+  /** Returns the exclusive end of the history of {@code key}. */
   public static byte[] historyEnd(Bytes key) {
     byte[] row = escaped(key, 0);
     row[row.length - 1] = 1;
@@ -90,8 +90,9 @@ public final class RowKey {
   }
 
   /**
-   * The row of an event that superseded a version, with the size of that version's row as a varint. It is in the key
-   * because earlier releases ignore what follows the stamp there, but take all of the value for the user key.
+   * Returns the row key of an event that superseded a version, with the size of that version's row as a varint. It is
+   * in the key because earlier releases ignore what follows the stamp there, but take all of the value for the user
+   * key.
    */
   public static byte[] event(long revision, int sub, int supersededBytes) {
     byte[] row = new byte[1 + STAMP_BYTES + Varint.size(supersededBytes)];
@@ -101,14 +102,14 @@ public final class RowKey {
     return row;
   }
 
-  /** Empty for an event that superseded nothing, or that an earlier release wrote. */
+  /** Returns empty for an event that superseded nothing, or that an earlier release wrote. */
   public static OptionalInt eventSupersededBytes(byte[] row) {
     return row.length == 1 + STAMP_BYTES
         ? OptionalInt.empty()
         : OptionalInt.of(Math.toIntExact(Varint.read(row, 1 + STAMP_BYTES)));
   }
 
-  /** Lease ids are signed: with the sign bit turned over they sort as such. */
+  /** Flips the sign bit, so that the rows sort by signed id. */
   public static byte[] lease(long id) {
     return numbered('l', id ^ Long.MIN_VALUE, 0);
   }
@@ -127,7 +128,7 @@ public final class RowKey {
     return row;
   }
 
-  /** Just behind all attachments of {@code lease}. */
+  /** Returns the exclusive end of the attachments of {@code lease}. */
   public static byte[] attachmentEnd(long lease) {
     byte[] row = numbered('a', lease, 0);
     int last = row.length - 1;
@@ -162,7 +163,6 @@ public final class RowKey {
     return new byte[] {'r' + 1};
   }
 
-  /** The id of a row of {@link #removedMember}. */
   public static long removedMemberId(byte[] row) {
     return longAt(row, 1);
   }
@@ -211,7 +211,7 @@ public final class RowKey {
     return meta("auth");
   }
 
-  /** From here on are the rows of the v2 API's tree, with those of users, members and alarms in between. */
+  /** Returns the start of the rows of the v2 tree, users, roles, members and alarms. */
   public static byte[] othersStart() {
     return new byte[] {'n'};
   }
@@ -232,7 +232,7 @@ public final class RowKey {
     return (int) INT.get(row, at);
   }
 
-  /** The user key of a history row. */
+  /** Extracts the user key from the key of a history row. */
   public static Bytes historyKey(byte[] row) {
     int end = row.length - STAMP_BYTES - 2;
     byte[] key = new byte[end - 1];
@@ -240,7 +240,7 @@ public final class RowKey {
     for (int at = 1; at < end; at++) {
       key[size++] = row[at];
       if (row[at] == 0) {
-        at++; // the FF behind it
+        at++; // skips the FF that escapes the zero
       }
     }
     return Bytes.wrap(size == key.length ? key : Arrays.copyOf(key, size));

@@ -5,9 +5,9 @@ import dev.keelson.store.command.LogPosition;
 /**
  * The counters that every log entry changes, in one row that is written in the same batch as the entry's changes.
  *
- * @param revision of the last change; 1 in a store that nobody has written to
+ * @param revision the revision of the last change; 1 in a new store
  * @param compactedTo -1 before the first compaction
- * @param keyCount keys that are there now
+ * @param keyCount the number of existing keys
  */
 public record StateRow(long revision, long compactedTo, long keyCount, LogPosition applied) {
   public static final StateRow FRESH = new StateRow(1, -1, 0, LogPosition.START);

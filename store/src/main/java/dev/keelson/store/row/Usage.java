@@ -23,7 +23,7 @@ public final class Usage {
 
   private Usage() {}
 
-  /** What a version counts for, from its put until it is compacted. */
+  /** Returns the size that a version adds from its put until it is compacted. */
   public static long ofVersion(Bytes key, byte[] row) {
     return ofVersion(key, row.length);
   }
@@ -33,8 +33,8 @@ public final class Usage {
   }
 
   /**
-   * Reads the counter of added bytes. Earlier releases do not keep it, so if it is not of this state, all rows are
-   * measured once. Nothing else may write meanwhile.
+   * Reads the counter of added bytes. Earlier releases do not keep it, so if it is outdated, all rows are measured
+   * once. Nothing else may write meanwhile.
    */
   public static long added(Engine engine, StateRow state) {
     byte[] row = engine.newest().get(ADDED);

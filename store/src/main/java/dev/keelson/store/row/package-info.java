@@ -1,8 +1,9 @@
 /**
- * The rows that the state consists of, but for the tree of the v2 API: the key of every kind, and the encoding of all
- * but the versions of keys.
+ * Defines the keys and encodings of the state's rows. The v2 tree and the versions of keys are encoded in their own
+ * packages.
  *
- * <p>Enter at {@link dev.keelson.store.row.RowKey}, the table of all kinds. Functions of values.
+ * <p>Start at {@link dev.keelson.store.row.RowKey}, the table of all kinds. Nothing here has state, so any thread may
+ * use it.
  *
  * <p>Must not know: RocksDB, who reads or writes rows, what a revision can see.
  */

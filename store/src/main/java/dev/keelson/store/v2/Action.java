@@ -17,7 +17,7 @@ public enum Action {
     this.word = word;
   }
 
-  /** As clients read it. */
+  /** Returns the name in JSON. */
   public String word() {
     return word;
   }

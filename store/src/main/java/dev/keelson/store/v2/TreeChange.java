@@ -6,15 +6,15 @@ import java.util.Optional;
 /**
  * An event with additional information for watchers.
  *
- * @param removedBelow the nodes that were removed with the event's own, for watchers of one of them; absent when they
- *     are unknown or too many: then it may have been any
+ * @param removedBelow the descendants that were removed too; absent if they are unknown or too many, and then every
+ *     watcher below the path is notified
  */
 public record TreeChange(TreeEvent event, Optional<List<TreePath>> removedBelow) {
   public TreeChange {
     removedBelow = removedBelow.map(List::copyOf);
   }
 
-  /** What the history still knows of a change. */
+  /** Wraps an event from the history, which does not record the removed descendants. */
   public static TreeChange past(TreeEvent event) {
     return new TreeChange(event, Optional.empty());
   }

@@ -8,13 +8,13 @@ import dev.keelson.store.model.Bytes;
  * <p>Missing parent directories are created without a TTL.
  */
 public sealed interface TreeCommand {
-  /** PUT: makes a node, or puts one in the place of a file. With {@code ttl.refresh} the file must be there. */
+  /** PUT: creates a node, or replaces a file. With {@code ttl.refresh} the file must exist. */
   record Set(TreePath path, boolean dir, Bytes value, TtlOptions ttl) implements TreeCommand {}
 
-  /** PUT with {@code prevExist=false}: makes a node where there is none. */
+  /** PUT with {@code prevExist=false}: creates a node that must not exist. */
   record Create(TreePath path, boolean dir, Bytes value, TtlOptions ttl) implements TreeCommand {}
 
-  /** POST: makes a child of {@code path}, named by the new index in 20 digits. */
+  /** POST: creates a child of {@code path}, named by the new index in 20 digits. */
   record CreateInOrder(TreePath path, boolean dir, Bytes value, TtlOptions ttl) implements TreeCommand {}
 
   /** PUT with {@code prevExist=true}: new value and TTL for a file, new TTL for a directory. */
@@ -32,7 +32,8 @@ public sealed interface TreeCommand {
   /**
    * The leader's sweep: removes what has expired by its clock, earliest first.
    *
-   * @param nodesMax how many at most, so that no entry holds up those behind it; the reply says whether more is left
+   * @param nodesMax the most nodes to remove, so that later entries are not delayed; the reply shows whether more are
+   *     due
    */
   record Sync(long cutoffNanos, int nodesMax) implements TreeCommand {}
 }

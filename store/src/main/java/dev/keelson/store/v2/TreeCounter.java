@@ -25,7 +25,7 @@ public enum TreeCounter {
     this.field = field;
   }
 
-  /** Its name in JSON. */
+  /** Returns the name in JSON. */
   public String field() {
     return field;
   }

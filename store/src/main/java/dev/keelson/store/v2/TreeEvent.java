@@ -9,7 +9,7 @@ import java.util.Optional;
  * @param refresh only the TTL was renewed: the event is in the history, but watchers do not get it
  */
 public record TreeEvent(Action action, TreeNode node, Optional<TreeNode> prevNode, boolean refresh) {
-  /** The index that this change made. Not for a get. */
+  /** Returns the index of this change. Meaningless for a get. */
   public long index() {
     return node.modifiedIndex();
   }

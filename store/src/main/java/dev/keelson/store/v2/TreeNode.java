@@ -7,9 +7,9 @@ import java.util.Optional;
 /**
  * A node as events show it.
  *
- * @param path the root of {@code /v2/keys} shows no key, and its indexes are 0
- * @param value of a file; absent where etcd leaves it out, as in the node of a delete; any bytes
- * @param nodes children, in the order of their bytes; only in what a get of a directory gives
+ * @param path the node's path; the root of {@code /v2/keys} shows no key, and its indexes are 0
+ * @param value a file's value, which can be any bytes; absent where etcd omits it, as in the node of a delete
+ * @param nodes the children, sorted by their bytes; only a get of a directory has them
  */
 public record TreeNode(
     TreePath path,

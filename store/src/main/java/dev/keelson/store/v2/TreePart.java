@@ -2,7 +2,7 @@ package dev.keelson.store.v2;
 
 /** A part of a streamed listing: the start of a directory, a file, or the end of a directory. */
 public sealed interface TreePart {
-  /** Without children; they follow. */
+  /** Returns the node without its children, which follow as separate parts. */
   TreeNode node();
 
   record Opens(TreeNode node) implements TreePart {}

@@ -16,7 +16,7 @@ public record TreePath(Namespace namespace, Bytes text) {
     requireClean(text.array());
   }
 
-  /** A path of {@code /v2/keys}. */
+  /** Returns a path of {@code /v2/keys}. */
   public static TreePath key(String text) {
     return key(Bytes.utf8(text));
   }
@@ -39,7 +39,7 @@ public record TreePath(Namespace namespace, Bytes text) {
     return slash == 0 ? root(namespace) : new TreePath(namespace, text.slice(0, slash));
   }
 
-  /** The last component; empty for the root. */
+  /** Returns the last component; empty for the root. */
   public Bytes name() {
     return text.slice(lastSlash() + 1, text.size());
   }
@@ -65,7 +65,7 @@ public record TreePath(Namespace namespace, Bytes text) {
     return false;
   }
 
-  /** Component by component: {@code /ab} is not below {@code /a}. */
+  /** Compares whole components: {@code /ab} is not below {@code /a}. */
   public boolean isAtOrBelow(TreePath above) {
     if (namespace != above.namespace) {
       return false;

@@ -5,8 +5,8 @@ import dev.keelson.store.model.Bytes;
 /**
  * A refused request of the v2 API, with etcd's error code.
  *
- * @param cause which path or which comparison; may be empty
- * @param index the tree's, when it refused
+ * @param cause the path or the failed comparison; may be empty
+ * @param index the tree's index at the time of the refusal
  */
 public record TreeRefusal(Code code, Bytes cause, long index) {
   /** The codes that the store gives; requests that never reach it have others. */

@@ -19,9 +19,9 @@ public sealed interface TreeReply {
   }
 
   /**
-   * What a {@link TreeCommand.Sync} did.
+   * The result of a {@link TreeCommand.Sync}.
    *
-   * @param nextExpiration when the first of the nodes ends that are left: before the cutoff when there were too many
+   * @param nextExpiration the earliest expiration of the remaining nodes; before the cutoff if too many were due
    */
   record Swept(long index, int expired, OptionalLong nextExpiration) implements TreeReply {}
 }

@@ -5,14 +5,14 @@ import dev.keelson.store.watch.event.EventBatch;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Cuts a run of events into batches of whole revisions. */
+/** Cuts a run of events into batches of whole revisions. Only the hub's loop calls it. */
 final class BatchCutter {
   private final List<EventBatch> cut = new ArrayList<>();
   private final List<Event> open = new ArrayList<>();
   private long openRevision;
   private int openBytes;
 
-  /** Events come in the order of their revisions. */
+  /** Events must be added in the order of their revisions. */
   void add(long revision, Event event) {
     if (revision != openRevision && full()) {
       close();
@@ -22,7 +22,7 @@ final class BatchCutter {
     open.add(event);
   }
 
-  /** Whether the open batch ends with its last revision. */
+  /** Whether the open batch is full, so that the next revision starts a new one. */
   boolean full() {
     return openBytes >= Limits.BATCH_BYTES;
   }
@@ -31,7 +31,7 @@ final class BatchCutter {
     return open.isEmpty() && cut.isEmpty();
   }
 
-  /** Returns all of them, encoded, and starts with an empty batch. */
+  /** Returns all batches, encoded, and starts with an empty batch. */
   List<EventBatch> take() {
     close();
     var taken = List.copyOf(cut);

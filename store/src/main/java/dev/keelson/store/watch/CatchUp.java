@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 
 /**
  * Sends late watchers the events that they missed: from the ring of recent commits if it reaches back far enough,
- * otherwise from the history.
+ * otherwise from the history. Only the hub's loop calls it.
  */
 final class CatchUp {
   private record Shared(WatcherGroup group, long from) {}
@@ -34,12 +34,12 @@ final class CatchUp {
     this.history = history;
   }
 
-  /** Slices made before no longer reach the present. */
+  /** Drops the cached slices, which are outdated after a commit or a compaction. */
   void forgetSlices() {
     slices.clear();
   }
 
-  /** Takes some steps; returns whether more can be taken. */
+  /** Serves a limited number of late watchers. Returns whether more are ready. */
   boolean step() {
     for (int steps = 0; steps < Limits.CATCH_UP_STEPS_PER_TURN_MAX && !places.ready.isEmpty(); steps++) {
       Watcher watcher = places.ready.iterator().next();
@@ -83,7 +83,7 @@ final class CatchUp {
     }
   }
 
-  /** A page may end beyond the hub's revision: its watchers then wait until the hub has come so far. */
+  /** A page may end beyond the hub's revision: its watchers then wait until the hub reaches it. */
   private void arrived(long from, List<Watcher> watchers, Optional<HistoryPage> page) {
     if (page.isEmpty()) {
       // Compacted. If the hub does not know that yet, the watchers try again when it does.

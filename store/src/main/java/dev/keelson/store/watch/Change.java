@@ -5,7 +5,7 @@ import dev.keelson.store.model.Event;
 
 /** A notification from the applier to the hub. */
 sealed interface Change {
-  /** A commit. {@code bytes} is what it takes in memory, about. */
+  /** A commit, with its approximate heap size. */
   record Committed(Commit commit, long bytes) implements Change {
     static Committed of(Commit commit) {
       long bytes = Limits.COMMIT_OVERHEAD_BYTES;

@@ -8,7 +8,7 @@ import java.util.List;
  * The bounded queue from the applier to the hub's loop. The applier never waits: when the loop is too far behind, the
  * queued changes are replaced by one {@link Change.Jumped}, and the loop reads them from the history.
  *
- * <p>Guarded by its own monitor, which is only held briefly.
+ * <p>Thread-safe through its own monitor, which is only held briefly.
  */
 final class ChangeQueue {
   private List<Change> waiting = new ArrayList<>();
@@ -42,7 +42,7 @@ final class ChangeQueue {
     watched = any;
   }
 
-  /** Everything that waits, in order. */
+  /** Removes and returns all queued changes, in order. */
   synchronized List<Change> take() {
     if (waiting.isEmpty()) {
       return List.of();

@@ -7,12 +7,12 @@ import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
 
-/** A sink and its watchers. Loop-owned. */
+/** A sink and its watchers. Only the hub's loop calls it. */
 final class ClientStream {
   final WatchSink sink;
   final Map<Long, Watcher> watchers = new LinkedHashMap<>();
 
-  /** Those that are catching up, in the order in which they fell behind: that is the order of being served. */
+  /** The watchers that are catching up. They are served in the order in which they fell behind. */
   final Set<Watcher> behind = new LinkedHashSet<>();
 
   private boolean full;
@@ -22,7 +22,7 @@ final class ClientStream {
     this.sink = sink;
   }
 
-  /** It has refused events, and has not reported to be ready since. */
+  /** Whether the sink has refused events, and has not drained since. */
   boolean full() {
     return full;
   }

@@ -7,7 +7,7 @@ import java.util.Set;
 
 /**
  * Takes all queued changes, advances the hub's revision, and delivers their events to the current watchers, many
- * commits in one batch. Loop-owned.
+ * commits in one batch. Only the hub's loop calls it.
  */
 final class CommitDispatcher {
   private final ChangeQueue queue;

@@ -8,13 +8,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The newest commits, for watchers that are slightly behind; empty while there are no watchers. Loop-owned.
+ * The newest commits, for watchers that are slightly behind; empty while there are no watchers. Only the hub's loop
+ * calls it.
  *
  * <p>Invariant: it contains exactly the revisions from {@code first} to {@code next - 1}, each in the slot of its
  * number.
  */
 final class CommitRing {
-  /** Events of a group from some revision on, as far as a batch goes. {@code next} is where to go on. */
+  /** At most one batch of a group's events, and the revision at which to continue. */
   record Slice(Optional<EventBatch> batch, long next) {}
 
   private static final Change.Committed NOTHING = new Change.Committed(new Commit(0, List.of(), false), 0);
@@ -56,7 +57,7 @@ final class CommitRing {
     return revision >= first && revision < next;
   }
 
-  /** What {@code want} selects from {@code from} on, which it {@link #holds}. */
+  /** Returns the selected events starting at {@code from}, which must be in the ring. */
   Slice slice(EventSelection eventSelection, long from, long compactedTo) {
     var cutter = new BatchCutter();
     long revision = from;

@@ -17,13 +17,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads history for watchers on reader threads, a few pages at a time; watchers that need the same page share it.
- * Loop-owned except for {@link #read}.
+ * Reads history for watchers on reader threads, a few pages at a time; watchers that need the same page share it. Only
+ * the hub's loop calls it, except for {@link #read}.
  */
 final class HistoryReads {
   private static final Logger LOG = LoggerFactory.getLogger(HistoryReads.class);
 
-  /** Gets the result of a read on the loop. Empty = compacted. */
+  /** Gets the result of a read on the loop. The page is empty if the revision is compacted. */
   @FunctionalInterface
   interface Reader {
     void arrived(long from, List<Watcher> watchers, Optional<HistoryPage> page);
@@ -49,7 +49,7 @@ final class HistoryReads {
     this.counters = counters;
   }
 
-  /** Brings the page at {@code from} to {@code watcher}, unless it is on its way already. */
+  /** Requests the page at {@code from} for {@code watcher}, or joins a pending read of it. */
   void request(Watcher watcher, long from, Reader reader) {
     var key = new Wanted(watcher.group, from);
     if (!wanted.containsKey(key)) {
@@ -74,7 +74,7 @@ final class HistoryReads {
     }
   }
 
-  /** On a reader thread. */
+  /** Runs on a reader thread. */
   private void read(Wanted next, Reader reader) {
     try {
       EventSelection want = next.group.want;

@@ -9,7 +9,7 @@ import java.util.function.BiPredicate;
 /** Reads commits that are no longer in memory. Called by several reader threads; may block. */
 @FunctionalInterface
 public interface HistorySource {
-  /** As {@link dev.keelson.store.View#history}, on the newest view. */
+  /** Calls {@link dev.keelson.store.View#history} on the newest view. */
   Optional<HistoryPage> read(
       long fromRevision, BiPredicate<Event.Kind, Bytes> wanted, boolean previous, int bytesMax);
 }

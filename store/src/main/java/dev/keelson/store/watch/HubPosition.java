@@ -1,11 +1,11 @@
 package dev.keelson.store.watch;
 
-/** The revision up to which the hub has delivered events. Loop-owned; {@link CommitDispatcher} advances it. */
+/** The revision up to which the hub has delivered events. Only the hub's loop uses it. */
 final class HubPosition {
-  /** Everything up to here was offered to the watchers that are current. */
+  /** The last revision that was offered to the current watchers. */
   long revision;
 
-  /** History below is gone; -1 before the first compaction. */
+  /** The revision of the last compaction; -1 before the first. */
   long compactedTo;
 
   HubPosition(long revision, long compactedTo) {

@@ -9,10 +9,10 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Ranges with a value each, findable by a key that they contain.
+ * Finds the ranges that contain a key, and their values. Only the hub's loop calls it.
  *
- * <p>Method: a treap (search tree by range, heap by random priority) in which every node knows the greatest end below
- * it, so that a search leaves out subtrees that end before the key. Expected O(log n + hits) for a search.
+ * <p>It is a treap (search tree by range, heap by random priority) in which every node knows the greatest end below it,
+ * so that a search leaves out subtrees that end before the key. Expected O(log n + hits) for a search.
  *
  * <p>References: Seidel, Aragon: Randomized Search Trees (1996); Cormen et al., Introduction to Algorithms, 14.3.
  */

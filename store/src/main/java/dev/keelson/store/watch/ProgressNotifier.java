@@ -6,10 +6,10 @@ import java.util.random.RandomGenerator;
 
 /**
  * Sends progress notifications. A notification at revision R promises that everything up to R was delivered (etcd
- * api_guarantees, "Bookmarkable"), so only watchers that are current get one. Loop-owned.
+ * api_guarantees, "Bookmarkable"), so only watchers that are current get one. Only the hub's loop calls it.
  */
 final class ProgressNotifier {
-  /** So that streams opened together do not get notifications at the same moment; up to a tenth, as in etcd. */
+  /** Adds up to a tenth to the interval, as in etcd, so that streams opened together are not notified at once. */
   private static final int JITTER_DIVISOR = 10;
 
   private final Loop loop;
@@ -24,7 +24,7 @@ final class ProgressNotifier {
     this.position = position;
   }
 
-  /** For all watchers of the stream, or for none. */
+  /** Responds to a progress request, but only if all watchers of the stream are current. */
   void requested(ClientStream stream) {
     boolean all = stream.watchers.values().stream().allMatch(watcher -> watcher.has(position.revision));
     if (all && !stream.watchers.isEmpty()) {

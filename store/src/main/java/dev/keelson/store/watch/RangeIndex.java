@@ -12,7 +12,7 @@ import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the groups of watchers whose range contains a key. Loop-owned. */
+/** Finds the groups of watchers whose range contains a key. Only the hub's loop calls it. */
 final class RangeIndex {
   private final Map<EventSelection, WatcherGroup> byWant = new LinkedHashMap<>();
   private final Map<Bytes, List<WatcherGroup>> byKey = new HashMap<>();
@@ -23,14 +23,14 @@ final class RangeIndex {
     this.ranges = new IntervalTree<>(random);
   }
 
-  /** The group of {@code want}, made when it is missing, with one more watcher. */
+  /** Adds a watcher to the group for {@code want}, creating the group if needed. */
   WatcherGroup join(EventSelection want) {
     WatcherGroup group = byWant.computeIfAbsent(want, this::add);
     group.watchers++;
     return group;
   }
 
-  /** One watcher less; the last one takes the group away. */
+  /** Subtracts a watcher, and removes the group with its last one. */
   void leave(WatcherGroup group) {
     group.watchers--;
     if (group.watchers == 0) {
@@ -78,7 +78,7 @@ final class RangeIndex {
     }
   }
 
-  /** Null when nothing is left, which takes the entry out of its map. */
+  /** Returns null for an empty list, which removes the entry from its map. */
   private static @Nullable List<WatcherGroup> without(List<WatcherGroup> groups, WatcherGroup group) {
     groups.remove(group);
     return groups.isEmpty() ? null : groups;

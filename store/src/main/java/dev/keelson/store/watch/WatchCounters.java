@@ -23,17 +23,17 @@ public final class WatchCounters {
     return streams.get();
   }
 
-  /** Watchers that are catching up. */
+  /** Returns the number of watchers that are catching up. */
   public long slowWatchers() {
     return slowWatchers.get();
   }
 
-  /** Events that were committed and that the hub has not looked at yet. */
+  /** Returns the number of committed events that the hub has not processed yet. */
   public long pendingEvents() {
     return queue.waitingEvents();
   }
 
-  /** How often a watcher was so late that history had to be read. */
+  /** Returns how often a watcher was so late that history had to be read. */
   public long historyReads() {
     return historyReads.sum();
   }

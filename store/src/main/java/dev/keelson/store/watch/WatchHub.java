@@ -18,7 +18,7 @@ public final class WatchHub implements CommitListener, AutoCloseable {
   private final ChangeQueue queue = new ChangeQueue();
   private final WatchCounters counters = new WatchCounters(queue);
 
-  // From here on: owned by the loop.
+  // Only the loop uses these.
   private final HubPosition position;
   private final WatcherRegistry watcherRegistry;
   private final HistoryReads history;
@@ -28,9 +28,9 @@ public final class WatchHub implements CommitListener, AutoCloseable {
   private boolean goingOn;
 
   /**
-   * @param loop for this hub alone, which closes it
+   * @param loop the hub's own loop, which it closes
    * @param historyReaders runs reads of history, which block
-   * @param random for the shape of a search tree and for the spreading of progress
+   * @param random balances the interval tree, and adds jitter to progress notifications
    */
   public WatchHub(
       Loop loop, WatchOrigin origin, Executor historyReaders, RandomGenerator random, WatchSettings settings) {
@@ -86,12 +86,12 @@ public final class WatchHub implements CommitListener, AutoCloseable {
     }));
   }
 
-  /** Answers with {@code progress(-1, …)} if all watchers of the sink are current and there is one; else nothing. */
+  /** Calls the sink's {@code progress(-1, …)} if it has watchers and all of them are current. */
   public void requestProgress(WatchSink sink) {
     post(() -> watcherRegistry.stream(sink).ifPresent(progress::requested));
   }
 
-  /** A sink that had refused events can take more again. */
+  /** Resumes a sink that had refused events. */
   public void drained(WatchSink sink) {
     post(() -> watcherRegistry.stream(sink).ifPresent(stream -> {
       stream.drained();
@@ -99,14 +99,14 @@ public final class WatchHub implements CommitListener, AutoCloseable {
     }));
   }
 
-  /** The stream is gone: forgets the sink and all its watchers without a word. */
+  /** Removes a closed stream's sink and all its watchers, without calling the sink. */
   public void closed(WatchSink sink) {
     post(() -> watcherRegistry.close(sink));
   }
 
   /**
-   * Runs {@code step} where sinks are called, after everything asked for before: for answers that must not overtake the
-   * hub's. It is given the revision up to which the hub has come.
+   * Runs {@code step} on the hub's loop after all earlier calls, so that its response cannot overtake the hub's. It
+   * receives the hub's revision.
    */
   public void inOrder(LongConsumer step) {
     post(() -> step.accept(position.revision));
@@ -154,7 +154,7 @@ public final class WatchHub implements CommitListener, AutoCloseable {
     }
   }
 
-  /** Every task first takes what was committed before it was posted, and lets late watchers go on afterwards. */
+  /** Posts a task. The loop first delivers the queued commits, and serves late watchers afterwards. */
   private void post(Runnable task) {
     loop.post(() -> {
       loop.assertOwned();
@@ -164,7 +164,7 @@ public final class WatchHub implements CommitListener, AutoCloseable {
     });
   }
 
-  /** Late watchers take some steps; the rest of them after what else waits on the loop. */
+  /** Serves some late watchers, and posts the rest behind the loop's other tasks. */
   private void goOn() {
     if (catchUp.step() && !goingOn) {
       goingOn = true;

@@ -9,7 +9,7 @@ import dev.keelson.store.View;
  * @param compactedTo as {@link View#compactedTo}
  */
 public record WatchOrigin(HistorySource history, long revision, long compactedTo) {
-  /** A store to which nothing is being applied yet. */
+  /** Returns the origin for a store that is not applying entries yet. */
   public static WatchOrigin of(Store store) {
     try (View view = store.view()) {
       return new WatchOrigin((from, wanted, previous, bytesMax) -> {

@@ -4,28 +4,28 @@ import dev.keelson.store.watch.event.EventBatch;
 
 /** One client stream, which carries many watchers. Called by the hub's loop only; must not block. */
 public interface WatchSink {
-  /** The watcher exists. Comes before anything else of that watcher. */
+  /** The watcher was created. This precedes all other calls for it. */
   void created(long watchId, long revision);
 
   /**
    * Offers events in order.
    *
-   * @param revision for the response header: at least that of the last event
-   * @return false if the stream has too many unsent events: nothing was taken, and the stream calls {@link
-   *     WatchHub#drained} when it can take more
+   * @param revision the revision for the response header, at least that of the last event
+   * @return false if the stream has too many unsent events: nothing was taken, and the stream calls
+   *     {@link WatchHub#drained} when it can take more
    */
   boolean events(long watchId, long revision, EventBatch batch);
 
-  /** The watcher has everything up to {@code revision}. {@code watchId} -1 = all watchers of the stream have. */
+  /** The watcher has everything up to {@code revision}. A {@code watchId} of -1 means all watchers. */
   void progress(long watchId, long revision);
 
   /** History that the watcher needs is gone. It gets nothing more. */
   void compacted(long watchId, long compactedTo);
 
-  /** The client's own cancellation is done. It gets nothing more. */
+  /** The watcher was cancelled at the client's request. It gets nothing more. */
   void cancelled(long watchId, long revision);
 
-  /** Who receives the events, for operators; empty if that is unknown. */
+  /** Describes the client for operators; empty if it is unknown. */
   default String client() {
     return "";
   }

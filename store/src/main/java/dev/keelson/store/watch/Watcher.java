@@ -3,20 +3,20 @@ package dev.keelson.store.watch;
 import dev.keelson.store.watch.event.EventBatch;
 import dev.keelson.store.watch.event.WatchRequest;
 
-/** One watcher of one stream. Loop-owned; only {@link WatcherPlacement#move} changes its state. */
+/** One watcher of one stream. Only the hub's loop uses it, and only {@link WatcherPlacement} changes its state. */
 final class Watcher {
   final long id;
   final ClientStream stream;
   final WatcherGroup group;
 
-  /** Nothing below it is this watcher's business, not even progress. */
+  /** The revision below which the watcher gets neither events nor progress notifications. */
   final long startRevision;
 
   final boolean progress;
 
   private WatcherState state = new WatcherState.Ended();
 
-  /** Got no events since the last look of its stream's progress timer. */
+  /** Whether it has had no events since the last tick of its stream's progress timer. */
   private boolean quiet = true;
 
   Watcher(long id, ClientStream stream, WatcherGroup group, WatchRequest request) {

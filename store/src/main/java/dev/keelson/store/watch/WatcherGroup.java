@@ -7,14 +7,16 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Watchers that want the same events, which are selected and encoded once for all of them. Loop-owned. */
+/**
+ * Watchers that want the same events, which are selected and encoded once for all of them. Only the hub's loop calls
+ * it.
+ */
 final class WatcherGroup {
   final EventSelection want;
 
-  /** Those that are current. */
   final Set<Watcher> current = new LinkedHashSet<>();
 
-  /** All of them, whatever their state. */
+  /** The number of watchers in any state. */
   int watchers;
 
   private final BatchCutter pending = new BatchCutter();
@@ -23,7 +25,7 @@ final class WatcherGroup {
     this.want = want;
   }
 
-  /** Takes an event of this group's range into the turn; returns whether it is the turn's first. */
+  /** Collects an event for the next {@link #deliver}. Returns whether it is the first one collected. */
   boolean collect(Event event, long revision, long compactedTo) {
     if (current.isEmpty() || !want.accepts(event.kind())) {
       return false;

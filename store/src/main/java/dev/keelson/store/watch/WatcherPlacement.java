@@ -9,10 +9,11 @@ import java.util.TreeMap;
 
 /**
  * Keeps every watcher in the collection that belongs to its state: current ones in their group, those that catch up in
- * their stream's queue, waiting ones by revision. The only class that changes a watcher's state. Loop-owned.
+ * their stream's queue, waiting ones by revision. The only class that changes a watcher's state. Only the hub's loop
+ * calls it.
  */
 final class WatcherPlacement {
-  /** Those that may take their next step of catching up now. */
+  /** The watchers that can take their next catch-up step now. */
   final Set<Watcher> ready = new LinkedHashSet<>();
 
   private final TreeMap<Long, Set<Watcher>> waiting = new TreeMap<>();
@@ -22,7 +23,7 @@ final class WatcherPlacement {
     this.counters = counters;
   }
 
-  /** Gives a new watcher its first place. */
+  /** Sets the first state of a new watcher. */
   void put(Watcher watcher, WatcherState state) {
     watcher.stand(state);
     enter(watcher, state);
@@ -49,7 +50,7 @@ final class WatcherPlacement {
     }
   }
 
-  /** All current watchers have missed the events from {@code from} on. */
+  /** Makes all current watchers catch up, starting at {@code from}. */
   void missedByAll(List<WatcherGroup> groups, long from) {
     for (WatcherGroup group : groups) {
       for (Watcher watcher : new ArrayList<>(group.current)) {
@@ -58,7 +59,7 @@ final class WatcherPlacement {
     }
   }
 
-  /** The watchers of a stream that catch up may continue when it can take more. */
+  /** Lets a stream's late watchers continue, unless it is full. */
   void resume(ClientStream stream) {
     stream.behind.forEach(this::readyUnlessFull);
   }

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** All streams and their watchers. Loop-owned. */
+/** All streams and their watchers. Only the hub's loop calls it. */
 final class WatcherRegistry {
   final RangeIndex index;
   final WatcherPlacement places;
@@ -21,7 +21,7 @@ final class WatcherRegistry {
     this.counters = counters;
   }
 
-  /** A new watcher, not yet at any place. */
+  /** Registers a watcher. The caller must then give it a state. */
   Watcher add(WatchSink sink, long watchId, WatchRequest request) {
     ClientStream stream = streams.computeIfAbsent(sink, this::open);
     var watcher = new Watcher(watchId, stream, index.join(EventSelection.of(request)), request);
@@ -61,12 +61,12 @@ final class WatcherRegistry {
     }
   }
 
-  /** All watchers that catch up and whose stream can take more may try again. */
+  /** Lets the late watchers of all streams continue, unless their stream is full. */
   void resume() {
     streams.values().forEach(places::resume);
   }
 
-  /** At most {@code max} watchers, those that catch up first. */
+  /** Describes at most {@code max} watchers, those that catch up first. */
   List<WatcherList.Entry> describe(int max, long revision) {
     var lagging = streams.values().stream().flatMap(stream -> stream.watchers.values().stream())
         .filter(watcher -> watcher.state() instanceof WatcherState.CatchingUp);

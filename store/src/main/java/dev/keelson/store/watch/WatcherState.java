@@ -14,7 +14,7 @@ sealed interface WatcherState {
   /** Has everything up to the hub's revision. */
   record Current() implements WatcherState {}
 
-  /** Needs what happened from {@code from} on, at or below the hub's revision. Slow and late watchers alike. */
+  /** Needs the events starting at {@code from}, which is at or below the hub's revision. */
   record CatchingUp(long from) implements WatcherState {}
 
   /** Wants nothing below {@code from}, which is beyond the hub's next revision. */
@@ -23,7 +23,7 @@ sealed interface WatcherState {
   /** Gets nothing more. */
   record Ended() implements WatcherState {}
 
-  /** What can happen to a watcher. */
+  /** An event that changes a watcher's state. */
   sealed interface Transition {
     record Missed(long from) implements Transition {}
 
@@ -35,7 +35,7 @@ sealed interface WatcherState {
     record Gone() implements Transition {}
   }
 
-  /** The state of a watcher that needs {@code from} next while the hub is at {@code revision}. */
+  /** Returns the state of a watcher that needs {@code from} next while the hub is at {@code revision}. */
   static WatcherState of(long from, long revision) {
     if (from <= revision) {
       return new CatchingUp(from);

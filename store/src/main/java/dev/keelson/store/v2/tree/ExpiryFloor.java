@@ -2,7 +2,8 @@ package dev.keelson.store.v2.tree;
 
 /**
  * The earliest possible expiration, where a search for expired nodes starts. Without it, each search would scan the
- * tombstones that RocksDB keeps for the nodes removed before. It is only a hint, and not replicated.
+ * tombstones that RocksDB keeps for the nodes removed before. It is only a hint, and not replicated. Only the applying
+ * thread uses it.
  */
 final class ExpiryFloor {
   private long nanos = Long.MIN_VALUE;
@@ -15,7 +16,7 @@ final class ExpiryFloor {
     nanos = Math.min(nanos, expirationNanos);
   }
 
-  /** Everything that ends before {@code expirationNanos} is gone. */
+  /** Records that all nodes expiring before {@code expirationNanos} are removed. */
   void swept(long expirationNanos) {
     nanos = Math.max(nanos, expirationNanos);
   }

@@ -10,9 +10,9 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Builds a node with all its children in memory, up to a size limit. */
+/** Builds a node with all its children in memory, up to a size limit. An instance lives for one call. */
 final class Listing {
-  /** What a node takes in objects, beside its bytes. */
+  /** The heap overhead of one node. */
   private static final int NODE_OVERHEAD_BYTES = 200;
 
   private final Deque<List<TreeNode>> open = new ArrayDeque<>();
@@ -21,7 +21,7 @@ final class Listing {
 
   private Listing() {}
 
-  /** Empty when it is more than {@code bytesMax}. */
+  /** Returns empty if the listing exceeds {@code bytesMax}. */
   static Optional<TreeNode> of(Walk walk, long bytesMax) {
     var listing = new Listing();
     for (TreePart part = walk.next(); part != null && listing.bytes <= bytesMax; part = walk.next()) {

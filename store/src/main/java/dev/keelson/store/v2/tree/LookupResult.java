@@ -6,9 +6,9 @@ import dev.keelson.store.v2.TreePath;
 sealed interface LookupResult {
   record Found(NodeRow row) implements LookupResult {}
 
-  /** {@code first} is the first component on the way that is not there. */
+  /** The node does not exist. {@code first} is the path of its first missing component. */
   record Missing(TreePath first) implements LookupResult {}
 
-  /** A file stands where a directory would have to be. */
+  /** A parent of the path is a file. */
   record Blocked(TreePath file) implements LookupResult {}
 }

@@ -4,7 +4,7 @@ import dev.keelson.store.model.Bytes;
 import dev.keelson.store.v2.Comparison;
 import java.util.Optional;
 
-/** The text of a failed comparison, in etcd's format: {@code [asked != actual]} for each value that differs. */
+/** Builds the text of a failed comparison, in etcd's format: {@code [asked != actual]} for each value that differs. */
 final class Mismatch {
   private Mismatch() {}
 

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Creates nodes: set, create, create in order. */
 final class NodeCreator {
-  /** 2000-01-01: etcd takes an earlier end for a mistake, and the node for permanent. */
+  /** 2000-01-01. etcd treats an earlier expiration as a mistake, and makes the node permanent. */
   private static final long EXPIRATION_NANOS_MIN = 946_684_800_000_000_000L;
 
   private NodeCreator() {}

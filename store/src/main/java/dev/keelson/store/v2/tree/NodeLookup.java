@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 final class NodeLookup {
   private final NodeSource nodes;
 
-  /** Knows every node but the roots. */
+  /** Looks up any node except a root. */
   @FunctionalInterface
   interface NodeSource {
     @Nullable NodeRow get(TreePath path);
@@ -21,7 +21,7 @@ final class NodeLookup {
     return path.isRoot() ? NodeRow.ROOT : nodes.get(path);
   }
 
-  /** Looks from the node upwards: most are there, and then so is everything above. */
+  /** Searches from the node upwards, because it usually exists, and then so do its parents. */
   LookupResult find(TreePath path) {
     NodeRow row = get(path);
     if (row != null) {

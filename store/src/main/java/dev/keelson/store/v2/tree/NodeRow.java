@@ -16,7 +16,7 @@ import java.util.Optional;
  * @param expirationNanos 0 = permanent
  */
 record NodeRow(boolean dir, Bytes value, long expirationNanos, long modifiedIndex, long createdIndex) {
-  /** What every namespace has without a row. */
+  /** The root of every namespace, which has no row. */
   static final NodeRow ROOT = new NodeRow(true, Bytes.EMPTY, 0, 0, 0);
 
   byte[] encode() {
@@ -41,13 +41,13 @@ record NodeRow(boolean dir, Bytes value, long expirationNanos, long modifiedInde
     return new NodeRow(dir, otherValue, expirationNanos, index, createdIndex);
   }
 
-  /** As an answer shows it that was asked for at {@code nowNanos}. */
+  /** Returns the node for a response at {@code nowNanos}. */
   TreeNode shown(TreePath path, long nowNanos, List<TreeNode> children) {
     return new TreeNode(path, dir, dir ? Optional.empty() : Optional.of(value), Lifetime.at(nowNanos, expirationNanos),
         children, modifiedIndex, createdIndex);
   }
 
-  /** Without what is below it, as events show it. */
+  /** Returns the node without children, as events show it. */
   TreeNode alone(TreePath path, long nowNanos) {
     return shown(path, nowNanos, List.of());
   }

@@ -10,13 +10,13 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The nodes, including the changes of the current log entry.
+ * Reads and writes nodes for one log entry, on the applying thread. Reads see the entry's changes.
  *
  * <p>Invariant: the parent of every node exists and is a directory, and a node with a TTL has a row among the
  * expirations. During an entry, an expiration row may remain after its node is gone.
  */
 final class Nodes {
-  /** A few megabytes of paths. More nodes than that are removed as one range. */
+  /** The most nodes removed one by one, whose paths take a few megabytes. More are removed as one range. */
   private static final int NODES_HELD_MAX = 10_000;
 
   private final TreeRows rows;
@@ -25,7 +25,9 @@ final class Nodes {
   private final NodeLookup nodeLookup;
   private final ExpiryFloor floor;
 
-  /** @param index of the last change that is complete */
+  /**
+   * @param index supplies the index of the last complete change
+   */
   Nodes(TreeRows rows, RecentNodes recent, LongSupplier index, ExpiryFloor floor) {
     this.rows = rows;
     this.recent = recent;
@@ -38,7 +40,7 @@ final class Nodes {
     if (path.isRoot()) {
       return NodeRow.ROOT;
     }
-    // The newest change is never newer than the reader here, because it is the one that reads.
+    // The applying thread makes all changes, so none can be too new for it.
     NodeRow known = recent.at(path, Long.MAX_VALUE);
     if (known != null) {
       return known;

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Invariant: every change of a node's row is recorded by {@link #changed}, {@link #removed} or {@link #forgetAll}.
  */
 public final class RecentNodes {
-  /** Holds two thirds of 10,000 nodes that are used alike; with the largest values it takes some 10 MB. */
+  /** The number of slots. They hold two thirds of 10,000 evenly used nodes, in at most about 10 MB. */
   private static final int PLACES = 1 << 14;
 
   private static final int VALUE_BYTES_MAX = 512;
@@ -25,10 +25,10 @@ public final class RecentNodes {
   private final AtomicReferenceArray<@Nullable Held> places = new AtomicReferenceArray<>(PLACES);
   private final AtomicLongArray changes = new AtomicLongArray(PLACES);
 
-  /** {@code index}: of a state that had the node like this. */
+  /** A cached node, and an index at which it was current. */
   private record Held(TreePath path, NodeRow row, long index) {}
 
-  /** The node in the state with that index; null when that is not known here. */
+  /** Returns the node as of that index; null if the cache cannot answer. */
   @Nullable NodeRow at(TreePath path, long index) {
     int place = place(path);
     Held held = places.get(place);
@@ -39,14 +39,14 @@ public final class RecentNodes {
     return changed <= held.index && changed <= index ? held.row : null;
   }
 
-  /** What the rows of the state with that index say. */
+  /** Caches a node that was read at that index. */
   void keep(TreePath path, NodeRow row, long index) {
     if (row.value().size() <= VALUE_BYTES_MAX) {
       places.set(place(path), new Held(path, row, index));
     }
   }
 
-  /** The change with that index writes the node. */
+  /** Records that the change with that index writes the node. */
   void changed(TreePath path, NodeRow row, long index) {
     removed(path, index);
     keep(path, row, index);
@@ -58,7 +58,7 @@ public final class RecentNodes {
     places.set(place, null);
   }
 
-  /** The change with that index removes too many nodes to list them. */
+  /** Invalidates the whole cache, for a change that removes too many nodes to list. */
   void forgetAll(long index) {
     for (int place = 0; place < PLACES; place++) {
       changes.set(place, index);
@@ -70,7 +70,7 @@ public final class RecentNodes {
     return one.namespace() == other.namespace() && one.text().equals(other.text());
   }
 
-  /** Spread, because numbered names differ in their last bits only. */
+  /** Mixes the hash, because numbered names differ only in their last bits. */
   private static int place(TreePath path) {
     int hash = path.text().hashCode() * 0x9e3779b9;
     return hash >>> (Integer.SIZE - Integer.numberOfTrailingZeros(PLACES));

@@ -44,7 +44,7 @@ final class Remover {
       case LookupResult.Missing missing -> draft.missing(missing);
       case LookupResult.Found(var row) -> {
         if (row.dir()) {
-          // etcd's own path of the root is one that it takes off again before it shows it: no cause is left.
+          // etcd strips its internal prefix from the cause, which leaves nothing for the root.
           yield draft.refuse(TreeRefusal.Code.NOT_FILE, path.isRoot() ? Bytes.EMPTY : path.text());
         }
         Optional<Bytes> mismatch = Mismatch.of(delete.comparison(), row);

@@ -6,7 +6,7 @@ import dev.keelson.store.v2.TreePath;
 import dev.keelson.store.v2.TreeReply;
 import java.util.OptionalLong;
 
-/** Removes expired nodes, earliest first; nodes that expire at the same time in the order of their paths. */
+/** Removes expired nodes on the applying thread, ordered by expiration and then by path. */
 final class Sweeper {
   private final TreeDraft draft;
   private final TreeCommand.Sync sync;
@@ -25,13 +25,13 @@ final class Sweeper {
     return new TreeReply.Swept(draft.index(), sweeper.expired, sweeper.nextExpiration);
   }
 
-  /** Whether to go on. */
+  /** Removes the node of this TTL row if it has expired. Returns whether to continue. */
   private boolean pass(byte[] ttl) {
     TreePath path = TreeRowKey.ttlPath(ttl);
     long expirationNanos = TreeRowKey.ttlExpiration(ttl);
     NodeRow row = draft.nodes().get(path);
     if (row == null || row.expirationNanos() != expirationNanos) {
-      return true; // this entry has removed it, perhaps with the directory that it was in, or has moved its end
+      return true; // this entry has already removed the node or changed its TTL
     }
     if (expired == sync.nodesMax() || expirationNanos > sync.cutoffNanos()) {
       nextExpiration = OptionalLong.of(expirationNanos);

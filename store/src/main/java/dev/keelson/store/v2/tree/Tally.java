@@ -10,6 +10,7 @@ import java.util.List;
 
 /**
  * Counts the results of commands exactly as etcd does, which counts some refusals as successes and some failures twice.
+ * Only the applying thread uses it.
  */
 final class Tally {
   private static final List<TreeCounter> COUNTERS = List.of(TreeCounter.values());

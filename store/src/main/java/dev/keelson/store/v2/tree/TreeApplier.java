@@ -28,12 +28,12 @@ public final class TreeApplier {
     this.state = state;
   }
 
-  /** After the last entry that was finished. */
+  /** Returns the state after the last finished entry. */
   public TreeState state() {
     return state;
   }
 
-  /** Any thread. */
+  /** Returns the cache of nodes. Thread-safe. */
   public RecentNodes recent() {
     return recent;
   }
@@ -59,12 +59,12 @@ public final class TreeApplier {
     return reply;
   }
 
-  /** Whether a node exists, with the changes of the current entry. Counts as no get. */
+  /** Whether a node exists, with the changes of the current entry. Does not count as a get. */
   public boolean exists(TreePath path) {
     return current().nodes().find(path) instanceof LookupResult.Found;
   }
 
-  /** A get that etcd makes of its own tree while it applies a command, and that this store has no use for. */
+  /** Counts a get that etcd makes while it applies a command, but that this store does not need. */
   public void gotten(boolean success) {
     current().tally().countGet(success);
   }

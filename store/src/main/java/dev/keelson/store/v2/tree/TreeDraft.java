@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** The changes of one log entry to the tree, before they are written. */
+/** The changes of one log entry to the tree, before they are written. Only the applying thread uses it. */
 final class TreeDraft {
   private final TreeState before;
   private final TreeRows rows;
@@ -83,7 +83,7 @@ final class TreeDraft {
     return changes;
   }
 
-  /** Writes what concerns the whole entry: the state, and the history, of which only the newest events are kept. */
+  /** Writes the entry's state row and events, and deletes the events that have become too old. */
   TreeState finish() {
     var after = new TreeState(index, tally.stats());
     if (after.equals(before)) {
@@ -102,7 +102,7 @@ final class TreeDraft {
     return after;
   }
 
-  /** When the first of the nodes ends that this entry gave an end. */
+  /** Returns the earliest expiration that this entry has set. */
   OptionalLong firstExpiration() {
     return changes.stream().map(TreeChange::event).mapToLong(event -> event.node().lifetime().expirationNanos())
         .filter(nanos -> nanos != 0).min();

@@ -7,7 +7,7 @@ import java.util.OptionalLong;
 /**
  * The changes of one log entry to the tree, for listeners.
  *
- * @param firstExpiration when the first of the nodes ends that it gave an end
+ * @param firstExpiration the earliest expiration that the entry has set
  */
 public record TreeOutcome(List<TreeChange> changes, OptionalLong firstExpiration) {
   public TreeOutcome {

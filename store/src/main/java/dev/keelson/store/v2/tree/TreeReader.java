@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Predicate;
 
-/** Reads the tree from the rows of one snapshot. Any thread. */
+/** Reads the tree from the rows of one snapshot. Thread-safe. */
 public final class TreeReader {
   private final Reading reading;
   private final TreeState state;
@@ -30,13 +30,13 @@ public final class TreeReader {
     this.recent = recent;
   }
 
-  /** A file that is known without its row; empty for everything else. */
+  /** Returns a file from the cache of nodes; empty for everything else. */
   public static Optional<TreeReply> known(TreePath path, TreeState state, RecentNodes recent, long nowNanos) {
     NodeRow row = recent.at(path, state.index());
     return row == null || row.dir() ? Optional.empty() : Optional.of(gotten(state, row.alone(path, nowNanos)));
   }
 
-  /** A node; empty when it is a directory with more in it than {@code heldBytesMax} lets an answer hold. */
+  /** Returns a node; empty for a directory whose listing exceeds {@code heldBytesMax}. */
   public Optional<TreeReply> get(TreePath path, boolean recursive, long nowNanos, long heldBytesMax) {
     return switch (find(path)) {
       case LookupResult.Blocked(var file) -> Optional.of(refused(TreeRefusal.Code.NOT_DIR, file));
@@ -70,7 +70,7 @@ public final class TreeReader {
     }
   }
 
-  /** A directory that is there, piece by piece. */
+  /** Streams the listing of a directory, which must exist. */
   public TreeCursor list(TreePath path, boolean recursive, long nowNanos) {
     if (!(find(path) instanceof LookupResult.Found(var row) && row.dir())) {
       throw new IllegalArgumentException("no directory at " + path);
@@ -101,7 +101,7 @@ public final class TreeReader {
     return new TreeReply.Happened(state.index(), new TreeEvent(Action.GET, node, Optional.empty(), false));
   }
 
-  /** Every node of a namespace but its root, hidden ones too, directories before what is in them. */
+  /** Returns every node of a namespace except its root, hidden ones too, parents first. */
   public List<TreeNode> all(Namespace namespace) {
     byte[] root = TreeRowKey.node(TreePath.root(namespace));
     var nodes = new ArrayList<TreeNode>();
@@ -113,7 +113,7 @@ public final class TreeReader {
     return nodes;
   }
 
-  /** The first event from {@code index} on, up to the newest, that {@code wanted} accepts. */
+  /** Returns the first event from {@code index} on, up to the newest, that {@code wanted} accepts. */
   public Optional<TreeEvent> firstEvent(long index, Predicate<TreeEvent> wanted) {
     try (Rows rows = reading.rows(TreeRowKey.event(index), TreeRowKey.event(Long.MAX_VALUE))) {
       for (; rows.valid(); rows.next()) {
@@ -126,7 +126,7 @@ public final class TreeReader {
     return Optional.empty();
   }
 
-  /** When the first node ends; empty when none does. */
+  /** Returns the earliest expiration; empty if no node has a TTL. */
   public OptionalLong firstExpiration() {
     try (Rows rows = reading.rows(TreeRowKey.ttlStart(Long.MIN_VALUE), TreeRowKey.ttlEnd())) {
       return rows.valid() ? OptionalLong.of(TreeRowKey.ttlExpiration(rows.key(0))) : OptionalLong.empty();

@@ -9,11 +9,11 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * The keys of the tree's rows; the spaces are among those of {@link dev.keelson.store.row.RowKey}.
+ * Builds the keys of the tree's rows. Their first bytes are reserved in {@link dev.keelson.store.row.RowKey}.
  *
  * <pre>
  * n ‖ namespace(1) ‖ path                  → {@link NodeRow}       every node but the roots
- * t ‖ expiration(8) ‖ namespace(1) ‖ path  → nothing               nodes that end, earliest first
+ * t ‖ expiration(8) ‖ namespace(1) ‖ path  → nothing               nodes with a TTL, earliest first
  * v ‖ index(8)                             → {@link EventRow}      the newest events
  * m ‖ "tree"                               → {@link TreeState}     index and counters
  * </pre>
@@ -44,14 +44,14 @@ final class TreeRowKey {
     return path(row, 1);
   }
 
-  /** Where the rows below the node begin whose row key this is. */
+  /** Returns the start of the descendants' rows, given a node's row key. */
   static byte[] below(byte[] node) {
     byte[] start = Arrays.copyOf(node, node.length + 2);
     start[node.length + 1] = COMPONENT;
     return start;
   }
 
-  /** Just behind the rows below the node whose row key this is. */
+  /** Returns the exclusive end of the descendants' rows, given a node's row key. */
   static byte[] behind(byte[] node) {
     byte[] end = Arrays.copyOf(node, node.length + 2);
     end[node.length + 1] = BEHIND_COMPONENTS;
@@ -65,7 +65,7 @@ final class TreeRowKey {
     return row.toByteArray();
   }
 
-  /** Before all nodes that end at {@code expirationNanos} or later. Times are signed; turned over they sort as such. */
+  /** Returns the start of the TTL rows from that time on. Flips the sign bit, so that signed times sort correctly. */
   static byte[] ttlStart(long expirationNanos) {
     return numbered(TTL, expirationNanos ^ Long.MIN_VALUE);
   }

@@ -12,17 +12,17 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Rows of the tree, including the changes of the current log entry. */
+/** Reads and writes the tree's rows for one log entry, on the applying thread. Reads see the entry's changes. */
 final class TreeRows {
   private final Reading reading;
   private final Batch batch;
   private final TreeMap<Bytes, Optional<byte[]>> touched = new TreeMap<>();
   private final List<Erased> erased = new ArrayList<>();
 
-  /** What a walk does with a row. */
+  /** Receives the rows of a walk. */
   @FunctionalInterface
   interface Step {
-    /** May change rows; the walk does not see that. False ends it. */
+    /** May change rows; the walk does not see that. Returns false to end the walk. */
     boolean at(byte[] key, byte[] value);
   }
 
@@ -31,7 +31,7 @@ final class TreeRows {
     this.batch = batch;
   }
 
-  /** A range whose rows are gone, but for those that were put since. */
+  /** A range whose rows are deleted, except for those put afterwards. */
   private record Erased(Bytes from, Bytes to) {
     boolean covers(Bytes key) {
       return from.compareTo(key) <= 0 && key.compareTo(to) < 0;
@@ -57,7 +57,7 @@ final class TreeRows {
     touched.put(Bytes.wrap(key), Optional.empty());
   }
 
-  /** Many rows at once, without remembering each. */
+  /** Deletes a range of rows without tracking each. */
   void erase(byte[] from, byte[] to) {
     batch.deleteRange(from, to);
     var range = new Erased(Bytes.wrap(from), Bytes.wrap(to));
@@ -65,18 +65,18 @@ final class TreeRows {
     erased.add(range);
   }
 
-  /** For an engine row that may still be read within the entry, where the reader can tell that it is deleted. */
+  /** Deletes a row without tracking it. The entry may still read it, and must recognize it as stale. */
   void deleteSeen(byte[] key) {
     batch.delete(key);
     touched.remove(Bytes.wrap(key));
   }
 
-  /** For rows that are not read within the entry. */
+  /** Returns the batch, for writing rows that the entry does not read. */
   Batch blind() {
     return batch;
   }
 
-  /** Rows from {@code from} to {@code to}, in order, as they are now. */
+  /** Visits the rows from {@code from} to {@code to} in order, including the entry's changes. */
   void walk(byte[] from, byte[] to, Step step) {
     var changes = new TreeMap<>(touched.subMap(Bytes.wrap(from), Bytes.wrap(to)));
     try (Rows rows = reading.rows(from, to)) {
@@ -87,7 +87,7 @@ final class TreeRows {
           rows.seek(gone.get().to().array());
           continue;
         }
-        // What the entry has put here is put in the place of what the engine has.
+        // The entry's change replaces the engine's row.
         boolean touchedHere = changes.containsKey(key);
         if (!walkTo(changes, touchedHere ? key.successor() : key, step)
             || (!touchedHere && !step.at(key.array(), rows.value()))) {
@@ -99,7 +99,7 @@ final class TreeRows {
     walkTo(changes, null, step);
   }
 
-  /** What the entry has put before {@code end}, or all of it. */
+  /** Visits the entry's puts before {@code end}, or all of them if it is null. */
   private static boolean walkTo(NavigableMap<Bytes, Optional<byte[]>> changes, @Nullable Bytes end, Step step) {
     while (!changes.isEmpty() && (end == null || changes.firstKey().compareTo(end) < 0)) {
       Map.Entry<Bytes, Optional<byte[]>> first = changes.pollFirstEntry();

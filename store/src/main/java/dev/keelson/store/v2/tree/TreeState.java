@@ -7,10 +7,10 @@ import dev.keelson.store.v2.TreeStats;
 import java.util.stream.LongStream;
 
 /**
- * The tree's numbers, in one row.
+ * The tree's index and counters, which are stored in one row.
  *
- * @param index of the last change; 0 when there was none
- * @param stats of what came through the log; what clients get and watch on this member is counted elsewhere
+ * @param index the index of the last change; 0 if there was none
+ * @param stats the replicated counters; this member's gets and watchers are counted elsewhere
  */
 public record TreeState(long index, TreeStats stats) {
   public static final TreeState FRESH = new TreeState(0, TreeStats.NONE);
@@ -20,7 +20,7 @@ public record TreeState(long index, TreeStats stats) {
   /** How many events the history keeps, as etcd. */
   private static final int EVENTS_KEPT = 1_000;
 
-  /** Of the oldest event that is kept; 0 when there was none. */
+  /** Returns the index of the oldest event in the history; 0 if there is none. */
   public long oldestIndex() {
     return Math.max(Math.min(1, index), index - EVENTS_KEPT + 1);
   }

@@ -49,8 +49,8 @@ final class Updater {
   }
 
   /**
-   * A directory keeps its modified index although the event shows the new one. That is etcd's doing: it writes the
-   * index together with the value, and a directory has none.
+   * A directory keeps its modified index although the event shows the new one. etcd does the same, because it writes
+   * the index together with the value, and a directory has none.
    */
   private static TreeReply write(TreeDraft draft, Action action, TreePath path, NodeRow old, Bytes value,
       TtlOptions ttl) {

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>It is one scan over the rows below the directory. It seeks past the content of hidden directories and, for a
  * listing of one level, past the content of each child. Open directories are on an explicit stack, because nothing
- * limits their depth.
+ * limits their depth. One thread at a time uses an instance.
  */
 final class Walk implements AutoCloseable {
   private final Rows rows;
@@ -44,7 +44,7 @@ final class Walk implements AutoCloseable {
     this.first = opens(key, row.alone(path, nowNanos));
   }
 
-  /** Null after the top directory has closed. */
+  /** Returns null after the end of the top directory. */
   @Nullable TreePart next() {
     TreePart part = first;
     first = null;
@@ -59,7 +59,7 @@ final class Walk implements AutoCloseable {
     rows.close();
   }
 
-  /** What the row adds; null when it is not to be seen. */
+  /** Returns the next part at this row; null for a hidden node. */
   private @Nullable TreePart at(byte[] key) {
     if (!open.getFirst().holds(key)) {
       return closes();

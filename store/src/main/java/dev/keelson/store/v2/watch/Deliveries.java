@@ -7,7 +7,7 @@ import dev.keelson.store.v2.watch.TreeHistory.Scan;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Delivers each change, in order and once, to the watchers that match it. Loop-owned. */
+/** Delivers each change, in order and once, to the watchers that match it. Only the hub's loop calls it. */
 final class Deliveries {
   private final TreeWatchers treeWatchers;
   private final TreeHistory history;
@@ -20,7 +20,7 @@ final class Deliveries {
     this.treeWatchers = treeWatchers;
   }
 
-  /** A watcher that needs nothing up to {@code index}. */
+  /** Adds a watcher that needs only events after {@code index}. */
   void add(TreeWatcher watcher, long index) {
     if (treeWatchers.isEmpty()) {
       lastIndex = index;
@@ -58,7 +58,7 @@ final class Deliveries {
     lastIndex = Math.max(lastIndex, scan.index());
   }
 
-  /** The only event for a watch that starts in the past; as in etcd, a stream gets nothing after it. */
+  /** Delivers the one event of a watch that starts in the past. As in etcd, a stream gets nothing after it. */
   static void answer(TreeWatcher watcher, TreeEvent event) {
     watcher.offer(event);
     if (!watcher.state().request().stream()) {
@@ -67,7 +67,7 @@ final class Deliveries {
     notifySink(watcher);
   }
 
-  /** First to watchers of removed nodes, then to those at the event's path and above; some are both, as in etcd. */
+  /** Notifies watchers of removed nodes, then those at the event's path and above. As in etcd, some get it twice. */
   private void deliver(TreeChange change) {
     TreeEvent event = change.event();
     if (event.refresh()) {

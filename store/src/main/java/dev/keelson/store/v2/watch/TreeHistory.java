@@ -7,14 +7,14 @@ import java.util.function.Predicate;
 /** Reads the newest events from the store. May wait for the disk. */
 @FunctionalInterface
 public interface TreeHistory {
-  /** The first event from {@code index} on that {@code wanted} accepts; no look at anything when that is ahead. */
+  /** Finds the first event from {@code index} on that {@code wanted} accepts. Reads nothing for a future index. */
   Scan scan(long index, Predicate<TreeEvent> wanted);
 
   /**
-   * What was found, and where the history stood.
+   * The event that was found, and the bounds of the history.
    *
-   * @param oldestIndex of the events that are kept; 0 when there are none
-   * @param index of the newest event; everything up to it was looked at
+   * @param oldestIndex the index of the oldest event that is kept; 0 if there is none
+   * @param index the index of the newest event
    */
   record Scan(long oldestIndex, long index, Optional<TreeEvent> event) {}
 }

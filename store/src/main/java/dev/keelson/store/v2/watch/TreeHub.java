@@ -23,12 +23,12 @@ public final class TreeHub implements AutoCloseable {
   private final AtomicInteger changesWaiting = new AtomicInteger();
   private final AtomicBoolean jumpWaiting = new AtomicBoolean();
 
-  // From here on: owned by the loop.
+  // Only the loop uses these.
   private final TreeHistory history;
   private final TreeWatchers treeWatchers;
   private final Deliveries deliveries;
 
-  /** For one tree; {@code loop} is for this hub alone, which closes it. */
+  /** The hub takes ownership of {@code loop}, and closes it. */
   public TreeHub(Loop loop, TreeHistory history) {
     this.loop = loop;
     this.history = history;
@@ -36,7 +36,7 @@ public final class TreeHub implements AutoCloseable {
     this.deliveries = new Deliveries(treeWatchers, history);
   }
 
-  /** Changes of consecutive indexes, in order, when readers can see them already. The applying thread. */
+  /** Queues changes with consecutive indexes. The applying thread calls it once readers can see them. */
   public void changed(List<TreeChange> changes) {
     if (watchers.get() == 0) {
       return;
@@ -52,7 +52,7 @@ public final class TreeHub implements AutoCloseable {
     });
   }
 
-  /** Some changes were not delivered: those still in the history are read from there. */
+  /** Makes the hub read skipped changes from the history. */
   public void jumped() {
     if (jumpWaiting.compareAndSet(false, true)) {
       loop.post(() -> {
@@ -68,7 +68,7 @@ public final class TreeHub implements AutoCloseable {
     loop.post(() -> register(sink, request));
   }
 
-  /** How many watches wait for an event, as etcd counts them. */
+  /** Returns how many watches wait for an event, as etcd counts them. */
   public long watchers() {
     return watchers.get();
   }

@@ -11,9 +11,9 @@ public interface TreeSink {
    */
   void registered(TreeWatcher watcher, long index);
 
-  /** There will be no watch: the history that it asks for is gone. Nothing else comes. */
+  /** The watch was refused, because the requested history is gone. No other call follows. */
   void refused(TreeRefusal refusal);
 
-  /** There is something to {@link TreeWatcher#next take}; said again only after the watcher has answered Nothing. */
+  /** {@link TreeWatcher#next} has a result. Not called again until that method has returned {@code Nothing}. */
   void ready(TreeWatcher watcher);
 }

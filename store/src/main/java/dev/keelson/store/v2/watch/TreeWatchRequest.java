@@ -3,10 +3,10 @@ package dev.keelson.store.v2.watch;
 import dev.keelson.store.v2.TreePath;
 
 /**
- * Which events a client wants.
+ * The parameters of a v2 watch.
  *
- * @param recursive also what happens below
- * @param stream every event from now on, not only the first
- * @param waitIndex the first index of interest; 0 = the next one; unsigned
+ * @param recursive whether it includes the node's descendants
+ * @param stream whether it receives every event instead of only the first
+ * @param waitIndex the first index of interest, unsigned; 0 means the next one
  */
 public record TreeWatchRequest(TreePath path, boolean recursive, boolean stream, long waitIndex) {}

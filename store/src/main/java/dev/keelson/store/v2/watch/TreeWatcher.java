@@ -4,10 +4,7 @@ import dev.keelson.store.v2.TreeEvent;
 import java.util.ArrayDeque;
 import java.util.Queue;
 
-/**
- * One watch: the hub adds events, the thread that writes to the client takes them. The two threads share only its few
- * fields, which are guarded by the watcher's lock.
- */
+/** The event queue of one watch. The hub's loop adds events, and the client's thread takes them. Thread-safe. */
 public final class TreeWatcher {
   private final TreeHub hub;
   private final TreeWatcherState state;
@@ -15,14 +12,14 @@ public final class TreeWatcher {
   private boolean notified;
   private boolean ended;
 
-  /** What {@link #next} gives. */
+  /** The result of {@link #next}. */
   public sealed interface Next {
     record Event(TreeEvent event) implements Next {}
 
     /** Nothing now; the sink is notified when there is something. */
     record Nothing() implements Next {}
 
-    /** Nothing any more: the one event is taken, or the client was too slow and etcd's hub gives such watchers up. */
+    /** The watch has ended: its single event was taken, or the client was too slow. */
     record End() implements Next {}
   }
 
@@ -31,7 +28,6 @@ public final class TreeWatcher {
     this.state = state;
   }
 
-  /** Any thread. */
   public synchronized Next next() {
     TreeEvent event = waiting.poll();
     if (event != null) {
@@ -44,7 +40,7 @@ public final class TreeWatcher {
     return new Next.Nothing();
   }
 
-  /** The client has gone. Any thread; more than once does no harm. */
+  /** Unregisters the watch when the client disconnects. Idempotent. */
   public void remove() {
     hub.remove(this);
   }
@@ -53,7 +49,7 @@ public final class TreeWatcher {
     return state;
   }
 
-  /** False when it is full: then it has ended, after what waits. */
+  /** Queues an event. Returns false if the queue is full, which ends the watch after the queued events. */
   synchronized boolean offer(TreeEvent event) {
     if (waiting.size() == Limits.EVENTS_WAITING_MAX) {
       ended = true;

@@ -6,7 +6,7 @@ import dev.keelson.store.v2.TreePath;
 /**
  * What a registered watcher waits for.
  *
- * @param fromIndex earlier events are not for it: they came before it was asked for, or were looked through already
+ * @param fromIndex the first index to deliver; earlier events precede the request, or were searched already
  */
 record TreeWatcherState(TreeWatchRequest request, long fromIndex, TreeSink sink) {
   TreePath path() {
@@ -14,9 +14,9 @@ record TreeWatcherState(TreeWatchRequest request, long fromIndex, TreeSink sink)
   }
 
   /**
-   * Whether a live event is for it that concerns its path.
+   * Whether the watcher gets a live event that concerns its path.
    *
-   * @param gone the event has removed the node at this path
+   * @param gone whether the event has removed the node at this path
    */
   boolean accepts(TreeEvent event, boolean gone) {
     boolean itself = event.path().equals(path());

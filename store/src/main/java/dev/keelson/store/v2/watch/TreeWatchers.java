@@ -8,12 +8,12 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** The registered watchers by path. Loop-owned, except for their number. */
+/** The registered watchers by path. Only the hub's loop calls it; the counter is shared. */
 final class TreeWatchers {
   private final Map<TreePath, Set<TreeWatcher>> byPath = new HashMap<>();
   private final AtomicLong watchers;
 
-  /** {@code watchers}: new watchers are already counted there; this class subtracts those that leave. */
+  /** The caller increments {@code watchers} for a new watcher, and this class decrements it. */
   TreeWatchers(AtomicLong watchers) {
     this.watchers = watchers;
   }
@@ -22,7 +22,7 @@ final class TreeWatchers {
     byPath.computeIfAbsent(watcher.state().path(), _ -> new LinkedHashSet<>(1)).add(watcher);
   }
 
-  /** Unknown ones are ignored: they may have left already. */
+  /** Ignores a watcher that has been removed already. */
   void remove(TreeWatcher watcher) {
     TreePath path = watcher.state().path();
     Set<TreeWatcher> here = byPath.get(path);
@@ -38,7 +38,7 @@ final class TreeWatchers {
     return byPath.isEmpty();
   }
 
-  /** In the order of registration; they may be removed during iteration. */
+  /** Returns a copy in the order of registration, so watchers may be removed during iteration. */
   List<TreeWatcher> at(TreePath path) {
     Set<TreeWatcher> here = byPath.get(path);
     return here == null ? List.of() : List.copyOf(here);

@@ -24,7 +24,7 @@ public final class EventBatch {
     this.wire = wire;
   }
 
-  /** In order of revisions; at least one. */
+  /** Encodes at least one event. The events must be ordered by revision. */
   public static EventBatch of(List<Event> events) {
     if (events.isEmpty()) {
       throw new IllegalArgumentException("a batch without events");
@@ -54,18 +54,18 @@ public final class EventBatch {
     return events.getLast().kv().modRevision();
   }
 
-  /** The encoded events, each with its tag and length. For reading only. */
+  /** Returns the encoded events, each with its tag and length. The array must not be changed. */
   public byte[] wire() {
     return wire;
   }
 
-  /** Where the element that starts at {@code at} in {@link #wire} ends: the place to cut a fragment. */
+  /** Returns the end of the event that starts at {@code at} in {@link #wire}, where a fragment can be cut. */
   public int elementEnd(int at) {
     long length = Varint.read(wire, at + 1);
     return at + 1 + Varint.size(length) + (int) length;
   }
 
-  /** What an event takes in {@link #wire}. */
+  /** Returns the size of an event in {@link #wire}. */
   public static int elementSize(Event event) {
     return nested(bodySize(event));
   }

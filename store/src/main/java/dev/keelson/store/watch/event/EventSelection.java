@@ -26,11 +26,7 @@ public record EventSelection(KeyRange range, boolean previous, boolean puts, boo
     return accepts(kind) && range.contains(key);
   }
 
-  /**
-   * The event as these watchers see it.
-   *
-   * @param compactedTo the version before a revision is read at that revision - 1, which must not be compacted
-   */
+  /** Drops the event's previous version, unless it is wanted and {@code revision - 1} is not compacted. */
   public Event form(Event event, long revision, long compactedTo) {
     if (event.previous().isEmpty() || (previous && revision - 1 >= compactedTo)) {
       return event;

@@ -1,7 +1,7 @@
 /**
- * What a watcher asks for, and the events that it gets.
+ * Holds watch requests, and the encoded batches of events that watchers get.
  *
- * <p>Enter at {@link dev.keelson.store.watch.event.WatchRequest}. Immutable values.
+ * <p>Start at {@link dev.keelson.store.watch.event.WatchRequest}. Everything here is immutable.
  *
  * <p>Must not know: the hub, RocksDB.
  */
