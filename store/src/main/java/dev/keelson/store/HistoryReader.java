@@ -48,7 +48,7 @@ final class HistoryReader implements AutoCloseable {
 
   /** Returns whole revisions from {@code from} on, until {@code bytesMax} or the limit of scanned events is reached. */
   HistoryPage page(long from, int bytesMax) {
-    if (isLeftBehind(from)) {
+    if (wasImportedAt(from)) {
       return new HistoryPage(List.of(), from + 1, true);
     }
     long end = image.state().revision() + 1;
@@ -88,7 +88,7 @@ final class HistoryReader implements AutoCloseable {
    * Whether the state was copied from elsewhere at that revision, without its history. Revisions that were written here
    * have events, which compaction to that revision keeps.
    */
-  private boolean isLeftBehind(long revision) {
+  private boolean wasImportedAt(long revision) {
     if (revision != image.state().compactedTo() || revision == StateRow.FRESH.revision()) {
       return false;
     }
@@ -113,7 +113,7 @@ final class HistoryReader implements AutoCloseable {
     Event.Kind kind = kind(row);
     KeyValue kv = kind == Event.Kind.DELETE
         ? KeyValue.tombstone(row.key(), row.revision())
-        : made(row);
+        : createdVersion(row);
     if (kv == null) {
       return 0;
     }
@@ -130,7 +130,7 @@ final class HistoryReader implements AutoCloseable {
    * Returns the version that the event created: the current one, or the first that was superseded after it. Returns
    * null if history is compacted to the event's revision, and that revision also superseded the version.
    */
-  private @Nullable KeyValue made(EventRow event) {
+  private @Nullable KeyValue createdVersion(EventRow event) {
     byte[] current = image.reading().get(RowKey.current(event.key()));
     if (current != null) {
       var version = new Version(event.key(), current);

@@ -144,7 +144,7 @@ public final class LogFiles {
     long next = segments.isEmpty() ? 0 : segments.getFirst().first();
     for (SegmentFile segment : segments) {
       if (segment.first() > next) {
-        passOver(segments, segment, next, durable);
+        dropBeforeGap(segments, segment, next, durable);
       }
       SegmentScan.Result result = SegmentScan.read(segment, entry -> {
         entryBytesMax.accumulateAndGet(entry.getSerializedSize(), Math::max);
@@ -156,8 +156,8 @@ public final class LogFiles {
         case SegmentScan.Ending.Whole _ -> { }
         case SegmentScan.Ending.Torn(long offset) when segment.grows() && result.next() > durable.index() ->
             cut(segment, offset, next);
-        case SegmentScan.Ending.Torn(long offset) -> next = giveUp(segments, segment, offset, next, durable);
-        case SegmentScan.Ending.Damaged(long offset) -> next = giveUp(segments, segment, offset, next, durable);
+        case SegmentScan.Ending.Torn(long offset) -> next = dropDamaged(segments, segment, offset, next, durable);
+        case SegmentScan.Ending.Damaged(long offset) -> next = dropDamaged(segments, segment, offset, next, durable);
       }
     }
     if (!segments.isEmpty() && next <= durable.index()) {
@@ -251,7 +251,7 @@ public final class LogFiles {
   }
 
   /** Handles a gap in the log: a file was removed, perhaps to free space. */
-  private static void passOver(List<SegmentFile> segments, SegmentFile next, long missing, LogPosition durable)
+  private static void dropBeforeGap(List<SegmentFile> segments, SegmentFile next, long missing, LogPosition durable)
       throws IOException {
     if (next.first() > durable.index() + 1) {
       throw new DamagedData("entries %d to %d of the log are missing before %s: restore the missing file"
@@ -267,7 +267,7 @@ public final class LogFiles {
    *
    * @return the first entry that may come next
    */
-  private static long giveUp(
+  private static long dropDamaged(
       List<SegmentFile> segments, SegmentFile damaged, long offset, long index, LogPosition durable)
       throws IOException {
     if (damaged.grows() || damaged.last().getAsLong() > durable.index()) {

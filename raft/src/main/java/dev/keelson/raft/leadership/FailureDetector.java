@@ -26,9 +26,9 @@ public final class FailureDetector {
   private static final int OVERDUE = 65;
   private static final int CONNECT_MAX = 35;
   private static final int DOWN = 100;
-  private static final Patience CALM = new Patience(120, 200);
+  private static final HangTimeouts CALM = new HangTimeouts(120, 200);
   /** For a leader, this is the upper end of etcd's random election timeout. */
-  private static final Patience STALLING = new Patience(200, 400);
+  private static final HangTimeouts STALLING = new HangTimeouts(200, 400);
   /** The minimum silence that counts as a stall when the member returns. */
   private static final int STALL = 80;
   /** How long a stall of any member, this one included, makes further ones likely. */
@@ -71,7 +71,7 @@ public final class FailureDetector {
   }
 
   /** The silence after which a member whose port is open counts as hung: as the leader, and for its other roles. */
-  private record Patience(int leader, int member) {}
+  private record HangTimeouts(int leader, int member) {}
 
   private enum Port { UNTRIED, TRYING, OPEN, CLOSED }
 
@@ -143,7 +143,7 @@ public final class FailureDetector {
     return watch.port == Port.OPEN && silence >= STALL && silence < STALLING.member();
   }
 
-  private Patience patience(long now) {
+  private HangTimeouts hangTimeouts(long now) {
     return now - calmFromNanos < 0 ? STALLING : CALM;
   }
 
@@ -176,7 +176,7 @@ public final class FailureDetector {
     }
     Set<Long> voters = group.voters();
     long earlier = voters.stream().filter(id -> id != leader && id < selfId).count();
-    long due = (watch.port == Port.CLOSED ? DOWN : patience(now).leader()) + STEP + earlier * STAGGER;
+    long due = (watch.port == Port.CLOSED ? DOWN : hangTimeouts(now).leader()) + STEP + earlier * STAGGER;
     if (voters.contains(selfId) && silence(watch, now) >= due) {
       group.campaign();
     }
@@ -185,7 +185,7 @@ public final class FailureDetector {
   private Map<Long, MemberLoss> lost(long now) {
     var lost = new HashMap<Long, MemberLoss>();
     watches.forEach((id, watch) -> {
-      if (silence(watch, now) >= (watch.port == Port.CLOSED ? DOWN : patience(now).member())) {
+      if (silence(watch, now) >= (watch.port == Port.CLOSED ? DOWN : hangTimeouts(now).member())) {
         lost.put(id, watch.port == Port.CLOSED ? MemberLoss.DOWN : MemberLoss.HUNG);
       } else if (group.isAside(id)) {
         lost.put(id, MemberLoss.ASIDE);

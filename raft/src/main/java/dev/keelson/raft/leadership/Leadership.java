@@ -20,11 +20,11 @@ public final class Leadership {
 
   private final Loop loop;
   private final Time time;
-  private final Supplier<MemberRole> truth;
+  private final Supplier<MemberRole> currentRole;
   private final LongPredicate connected;
   private final LeadershipListener listener;
   private final Duration electionTimeout;
-  private final List<Consumer<MemberRole>> parts = new ArrayList<>();
+  private final List<Consumer<MemberRole>> observers = new ArrayList<>();
   private final AtomicLong changes = new AtomicLong();
   private MemberRole memberRole = new MemberRole.Leaderless(0);
   private long leaderAnnounced;
@@ -32,11 +32,11 @@ public final class Leadership {
   private long leaderLostNanos;
 
   /** @param connected whether a member can be reached */
-  public Leadership(Loop loop, Time time, Supplier<MemberRole> truth, LongPredicate connected,
+  public Leadership(Loop loop, Time time, Supplier<MemberRole> currentRole, LongPredicate connected,
       LeadershipListener listener, Duration electionTimeout) {
     this.loop = loop;
     this.time = time;
-    this.truth = truth;
+    this.currentRole = currentRole;
     this.connected = connected;
     this.listener = listener;
     this.electionTimeout = electionTimeout;
@@ -46,7 +46,7 @@ public final class Leadership {
 
   /** Adds a listener before the first {@link #review}. The loop calls listeners in the order of registration. */
   public void addListener(Consumer<MemberRole> observer) {
-    parts.add(observer);
+    observers.add(observer);
   }
 
   public MemberRole memberRole() {
@@ -67,7 +67,7 @@ public final class Leadership {
   /** Reads the current role, and notifies the listeners if it has changed. */
   public void review(long selfId) {
     loop.assertOwned();
-    MemberRole now = truth.get();
+    MemberRole now = currentRole.get();
     if (now.equals(memberRole)) {
       return;
     }
@@ -80,7 +80,7 @@ public final class Leadership {
     if (now instanceof MemberRole.Leading(long term)) {
       listener.elected(term);
     }
-    parts.forEach(observer -> observer.accept(now));
+    observers.forEach(observer -> observer.accept(now));
   }
 
   /** Drops the role when the replica stops. */

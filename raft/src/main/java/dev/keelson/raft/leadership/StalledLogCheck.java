@@ -15,16 +15,16 @@ public final class StalledLogCheck {
   private static final long NOWHERE = Long.MIN_VALUE;
 
   private final Time time;
-  private final Duration patience;
+  private final Duration timeout;
   private long flushed = NOWHERE;
   private long sinceNanos;
 
   /**
-   * @param patience how long the disk may make no progress while others are ahead
+   * @param timeout how long the disk may make no progress while others are ahead
    */
-  public StalledLogCheck(Time time, Duration patience) {
+  public StalledLogCheck(Time time, Duration timeout) {
     this.time = time;
-    this.patience = patience;
+    this.timeout = timeout;
   }
 
   /**
@@ -36,7 +36,7 @@ public final class StalledLogCheck {
   public boolean isStalled(long here, long elsewhere) {
     long nowNanos = time.monotonicNanos();
     if (elsewhere <= here) {
-      rest();
+      reset();
       return false;
     }
     if (here != flushed) {
@@ -44,7 +44,7 @@ public final class StalledLogCheck {
       sinceNanos = nowNanos;
       return false;
     }
-    if (nowNanos - sinceNanos < patience.toNanos()) {
+    if (nowNanos - sinceNanos < timeout.toNanos()) {
       return false;
     }
     sinceNanos = nowNanos;
@@ -64,7 +64,7 @@ public final class StalledLogCheck {
   }
 
   /** Resets the check, because no member is ahead or this member does not lead. */
-  public void rest() {
+  public void reset() {
     flushed = NOWHERE;
   }
 }

@@ -22,7 +22,7 @@ public final class StepAside {
   private final Loop loop;
   private final Group group;
   private final long selfId;
-  private final long patienceTurns;
+  private final long electionTurns;
   private final Map<Long, Fitness> others = new HashMap<>();
   private final Set<Long> queried = new HashSet<>();
   private volatile Participation participation = Participation.NORMAL;
@@ -45,13 +45,13 @@ public final class StepAside {
   }
 
   /**
-   * @param patienceTurns how long an election may take, counted in turns so that a stall of this member does not count
+   * @param electionTurns how long an election may take, counted in turns so that a stall of this member does not count
    */
-  public StepAside(Loop loop, Group group, long selfId, long patienceTurns) {
+  public StepAside(Loop loop, Group group, long selfId, long electionTurns) {
     this.loop = loop;
     this.group = group;
     this.selfId = selfId;
-    this.patienceTurns = patienceTurns;
+    this.electionTurns = electionTurns;
   }
 
   public void avoidLeadership() {
@@ -98,7 +98,7 @@ public final class StepAside {
     boolean isSpare = Fitness.suffice(others.values(), voters.size());
     turnsWithoutMajority = isDiskShort && !isSpare ? turnsWithoutMajority + 1 : 0;
     boolean votes = voters.contains(selfId);
-    if ((votes && voters.size() < 3) || turnsWithoutMajority > patienceTurns) {
+    if ((votes && voters.size() < 3) || turnsWithoutMajority > electionTurns) {
       // A learner must raise no alarm. It does not stay aside either, because it may have missed its promotion.
       return votes ? Participation.NEEDED : Participation.NORMAL;
     }
@@ -115,7 +115,7 @@ public final class StepAside {
   private void handOver() {
     Set<Long> successors = Fitness.successors(others, isWitness);
     if (!successors.isEmpty()) {
-      turnsUntilHandOver = patienceTurns;
+      turnsUntilHandOver = electionTurns;
       LOG.info("transferring leadership, because this member is {}", isWitness ? "a witness" : "short of disk space");
       var _ = group.handOver(successors);
     }

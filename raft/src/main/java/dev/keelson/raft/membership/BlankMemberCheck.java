@@ -36,7 +36,7 @@ public final class BlankMemberCheck {
   private final long selfId;
   private final FaultHandler faults;
   private final BooleanSupplier empty;
-  private final Map<Long, CompletableFuture<Void>> welcomes = new HashMap<>();
+  private final Map<Long, CompletableFuture<Void>> admissions = new HashMap<>();
 
   /** @param empty whether this member has neither log nor state; if it has, all requests are accepted */
   public BlankMemberCheck(Loop loop, Links links, long selfId, FaultHandler faults, BooleanSupplier empty) {
@@ -48,19 +48,19 @@ public final class BlankMemberCheck {
   }
 
   /** Whether the check is needed at all. */
-  public boolean isOne() {
+  public boolean isBlank() {
     return empty.getAsBoolean();
   }
 
   /** Completes when the member's messages may be accepted. Never completes if it has seen this member run before. */
   public CompletableFuture<Void> ask(long memberId) {
     loop.assertOwned();
-    CompletableFuture<Void> known = welcomes.get(memberId);
+    CompletableFuture<Void> known = admissions.get(memberId);
     if (known != null && !known.isCompletedExceptionally()) {
       return known;
     }
     CompletableFuture<Void> admitted = new CompletableFuture<>();
-    welcomes.put(memberId, admitted);
+    admissions.put(memberId, admitted);
     ask(memberId, admitted, TRIES_MAX, 0);
     return admitted;
   }

@@ -47,12 +47,12 @@ public final class MemberRemoval {
     }
     out = outNow;
     if (out && time.monotonicNanos() - outSinceNanos > GRACE.toNanos()) {
-      go();
+      reportRemoval();
     }
   }
 
   /** Reports this member's removal to the listener, once. */
-  public void go() {
+  public void reportRemoval() {
     if (!gone) {
       gone = true;
       listener.expelled();

@@ -30,7 +30,7 @@ record LeaderCalls(Links links, BlankMemberCheck blankMember) {
   }
 
   CompletableFuture<Chunk.Answer> forward(long leader, Chunk chunk) {
-    return blankMember.isOne() // other members assume that a member with proposals in the log had a log itself
+    return blankMember.isBlank() // other members assume that a member with proposals in the log had a log itself
         ? CompletableFuture.completedFuture(Chunk.Answer.REFUSED)
         : links.call(leader, Method.FORWARD, chunk.toBytes()).thenApply(Chunk.Answer::of);
   }

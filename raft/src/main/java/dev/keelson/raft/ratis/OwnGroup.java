@@ -41,10 +41,10 @@ final class OwnGroup implements MembershipReconciler.Group, LeaderTransfer.Group
 
   /** Transfers leadership to one of these voters. Fails at once if none has responded recently. */
   CompletableFuture<Void> handOver(Set<Long> voters, Duration timeout) {
-    Set<Long> heirs = parts.transport.appenders.answered(voters, electionTimeout);
-    return heirs.isEmpty()
+    Set<Long> successors = parts.transport.appenders.answered(voters, electionTimeout);
+    return successors.isEmpty()
         ? CompletableFuture.failedFuture(new IllegalStateException("no other member has responded recently"))
-        : moveTo(heirs, timeout);
+        : moveTo(successors, timeout);
   }
 
   CompletableFuture<Void> moveTo(Set<Long> voters, Duration timeout) {

@@ -143,8 +143,8 @@ final class ReplicaParts implements LogKeeper.Log, LogMachine.Events {
   }
 
   private void connect() {
-    transport.appenders.report((member, way, number, term) ->
-        transport.loop.post(() -> rounds.answered(member, way, number, term)));
+    transport.appenders.report((member, connection, number, term) ->
+        transport.loop.post(() -> rounds.answered(member, connection, number, term)));
     proposer.whileLeading(writer::turn);
     leadership.addListener(_ -> node.appends().roleChanged());
     leadership.addListener(_ -> rounds.roleChanged());

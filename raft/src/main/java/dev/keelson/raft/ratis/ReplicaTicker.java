@@ -70,7 +70,7 @@ final class ReplicaTicker {
         2 + settings.electionTimeout().multipliedBy(2).dividedBy(TICK_PERIOD));
     transport.listener.on(Method.PROBE, query ->
         CompletableFuture.completedFuture(Payload.of(query.length == 1 ? fitness().toBytes() : query)));
-    transport.links.whenExpelled(removal::go);
+    transport.links.whenExpelled(removal::reportRemoval);
   }
 
   /** Starts the timers. Ratis must be running. */
@@ -110,7 +110,7 @@ final class ReplicaTicker {
     if (leads()) {
       handOverIfLogStalls();
     } else {
-      stalledLogCheck.rest();
+      stalledLogCheck.reset();
     }
     transport.loop.after(TICK_PERIOD, this::tick);
   }

@@ -55,22 +55,23 @@ public final class ConfirmationRounds {
 
   public void roleChanged() {
     loop.assertOwned();
-    List<CompletableFuture<Long>> disappointed = waiting;
+    List<CompletableFuture<Long>> pending = waiting;
     waiting = new ArrayList<>();
-    rounds.forEach(round -> disappointed.addAll(round.askers));
+    rounds.forEach(round -> pending.addAll(round.callers));
     rounds.clear();
     heartbeats.listen(false);
-    disappointed.forEach(asker -> asker.completeExceptionally(new NotLeading()));
+    pending.forEach(caller -> caller.completeExceptionally(new NotLeading()));
   }
 
   /** Counts a follower's response to this leader, and completes the rounds that then have a majority. */
-  public void answered(long memberId, Object way, long number, long term) {
+  public void answered(long memberId, Object connection, long number, long term) {
     loop.assertOwned();
     for (Iterator<Round> all = rounds.iterator(); all.hasNext();) {
       Round round = all.next();
-      if (round.term == term && round.acceptAnswer(memberId, way, number) && heartbeats.isMajority(round.confirmedBy)) {
+      if (round.term == term && round.acceptAnswer(memberId, connection, number)
+          && heartbeats.isMajority(round.confirmedBy)) {
         all.remove();
-        round.askers.forEach(asker -> asker.complete(round.index));
+        round.callers.forEach(caller -> caller.complete(round.index));
       }
     }
     if (rounds.isEmpty()) {
@@ -97,7 +98,7 @@ public final class ConfirmationRounds {
     Round round = new Round(term, heartbeats.commitIndex(), waiting);
     waiting = new ArrayList<>();
     if (heartbeats.isMajority(Set.of())) {
-      round.askers.forEach(asker -> asker.complete(round.index));
+      round.callers.forEach(caller -> caller.complete(round.index));
       return;
     }
     rounds.add(round);
@@ -134,29 +135,29 @@ public final class ConfirmationRounds {
   private static final class Round {
     private final long term;
     private final long index;
-    private final List<CompletableFuture<Long>> askers;
+    private final List<CompletableFuture<Long>> callers;
     private final Map<Object, Heartbeats.Beat> beats = new LinkedHashMap<>();
     private final Set<Long> confirmedBy = new HashSet<>();
 
-    private Round(long term, long index, List<CompletableFuture<Long>> askers) {
+    private Round(long term, long index, List<CompletableFuture<Long>> callers) {
       this.term = term;
       this.index = index;
-      this.askers = askers;
+      this.callers = callers;
     }
 
     /** Keeps the first mark of each connection, because a response to an earlier heartbeat of the round counts too. */
-    private void send(List<Heartbeats.Beat> ways) {
-      for (Heartbeats.Beat beat : ways) {
+    private void send(List<Heartbeats.Beat> current) {
+      for (Heartbeats.Beat beat : current) {
         if (!confirmedBy.contains(beat.memberId())) {
-          beats.putIfAbsent(beat.way(), beat);
+          beats.putIfAbsent(beat.connection(), beat);
           beat.send();
         }
       }
     }
 
     /** A response to a request from before the round proves nothing, so it triggers another heartbeat. */
-    private boolean acceptAnswer(long memberId, Object way, long number) {
-      Heartbeats.Beat beat = beats.get(way);
+    private boolean acceptAnswer(long memberId, Object connection, long number) {
+      Heartbeats.Beat beat = beats.get(connection);
       if (beat == null || confirmedBy.contains(memberId)) {
         return false;
       }

@@ -21,7 +21,7 @@ public interface Heartbeats {
     long memberId();
 
     /** Returns the identity of the connection, which is reported with each response. */
-    Object way();
+    Object connection();
 
     /** Returns the lowest number that a later request can have. */
     long mark();

@@ -147,7 +147,7 @@ public final class Link {
     Map<Long, OpenCalls.Call> overdue = calls.overdue(now, sendProgress.check(channel.get(), now));
     overdue.keySet().forEach(id -> lose(id, new TimeoutException("member " + name() + " did not respond in time")));
     if (overdue.values().stream().anyMatch(call -> !call.patient())) {
-      breakOff("it did not respond in time");
+      disconnect("it did not respond in time");
     }
     if (heard || (state.get() != State.CONNECTING && calls.isEmpty())) {
       heard = false;
@@ -164,7 +164,7 @@ public final class Link {
     if (silent != null && dialed.isPresent()) {
       var _ = dialer.hasMoved(dialed.get(), silent).thenAccept(moved -> loop.post(() -> {
         if (moved && silent.equals(channel.get())) {
-          breakOff("its host name resolves to a new address");
+          disconnect("its host name resolves to a new address");
           retryNow();
         }
       }));
@@ -248,7 +248,7 @@ public final class Link {
     now.flush();
   }
 
-  private void breakOff(String why) {
+  private void disconnect(String why) {
     Channel now = channel.get();
     if (now != null) {
       LOG.info("closing the connection to member {}: {}", name(), why);
@@ -312,7 +312,7 @@ public final class Link {
         }
         fail(frame.call(), new IOException(frame.text()));
       }
-      case HELLO, REQUEST, PART -> breakOff("it sent an unexpected " + frame.kind() + " frame");
+      case HELLO, REQUEST, PART -> disconnect("it sent an unexpected " + frame.kind() + " frame");
     }
   }
 

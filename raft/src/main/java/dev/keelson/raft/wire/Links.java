@@ -63,7 +63,7 @@ public final class Links {
    * @throws IllegalStateException when there is no such member
    */
   public Link to(long memberId) {
-    return find(memberId).orElseThrow(() -> noWay(memberId));
+    return find(memberId).orElseThrow(() -> noLink(memberId));
   }
 
   /**
@@ -76,7 +76,7 @@ public final class Links {
 
   public CompletableFuture<byte[]> call(long memberId, Method method, byte[] request) {
     return find(memberId).map(link -> link.call(method, Payload.of(request), callTimeout))
-        .orElseGet(() -> CompletableFuture.failedFuture(noWay(memberId)));
+        .orElseGet(() -> CompletableFuture.failedFuture(noLink(memberId)));
   }
 
   /** Requests a streamed response, which the caller must close. Interrupting the reading thread also ends it. */
@@ -122,7 +122,7 @@ public final class Links {
   public CompletableFuture<Void> probe(long memberId) {
     long asked = time.monotonicNanos();
     return find(memberId).map(link -> link.callOrBreak(Method.PROBE, Payload.of(new byte[0]), Limits.SILENCE_MAX))
-        .orElseGet(() -> CompletableFuture.failedFuture(noWay(memberId)))
+        .orElseGet(() -> CompletableFuture.failedFuture(noLink(memberId)))
         .thenAccept(_ -> traffic.roundTrip(memberId, time.monotonicNanos() - asked));
   }
 
@@ -150,7 +150,7 @@ public final class Links {
     return Optional.ofNullable(links.get(memberId));
   }
 
-  private static IllegalStateException noWay(long memberId) {
+  private static IllegalStateException noLink(long memberId) {
     return new IllegalStateException("no connection is configured for member " + Long.toHexString(memberId));
   }
 }

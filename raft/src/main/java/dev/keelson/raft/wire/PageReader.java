@@ -31,12 +31,12 @@ final class PageReader extends ByteToMessageDecoder {
   private static final int TLS_HANDSHAKE = 22;
 
   private final Supplier<PeerPages> pages;
-  private final TlsMismatchLog trouble;
+  private final TlsMismatchLog tlsMismatchLog;
   private boolean answered;
 
-  PageReader(Supplier<PeerPages> pages, TlsMismatchLog trouble) {
+  PageReader(Supplier<PeerPages> pages, TlsMismatchLog tlsMismatchLog) {
     this.pages = pages;
-    this.trouble = trouble;
+    this.tlsMismatchLog = tlsMismatchLog;
   }
 
   @Override
@@ -47,7 +47,7 @@ final class PageReader extends ByteToMessageDecoder {
       context.pipeline().remove(this); // hands on what it has read
     } else if (in.getByte(in.readerIndex()) == TLS_HANDSHAKE) {
       answered = true;
-      trouble.spokeTls(context);
+      tlsMismatchLog.spokeTls(context);
       ChannelFuture _ = context.close();
     } else {
       int end = ByteBufUtil.indexOf(HEAD_END, in);

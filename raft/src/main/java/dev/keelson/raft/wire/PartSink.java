@@ -16,7 +16,7 @@ import java.util.concurrent.TimeUnit;
 public final class PartSink {
   static final AttributeKey<PartSink> OF_CHANNEL = AttributeKey.valueOf(PartSink.class, "sink");
 
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
   private final Channel channel;
   private final long call;
@@ -34,8 +34,8 @@ public final class PartSink {
    */
   public void put(byte[] part) throws IOException, InterruptedException {
     while (!channel.isWritable()) {
-      if (!channel.isActive() || !changes.tryAcquire(PATIENCE.toMillis(), TimeUnit.MILLISECONDS)) {
-        throw new IOException("the receiver disconnected, or read nothing for " + PATIENCE.toSeconds() + " s");
+      if (!channel.isActive() || !changes.tryAcquire(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
+        throw new IOException("the receiver disconnected, or read nothing for " + TIMEOUT.toSeconds() + " s");
       }
     }
     if (!channel.isActive()) {

@@ -80,7 +80,7 @@ public final class PeerListener {
   private final AtomicReference<Set<Long>> superseded = new AtomicReference<>(Set.of());
   private final AtomicReference<PeerPages> pages = new AtomicReference<>(PeerPages.NONE);
   private final AtomicReference<@Nullable PeerTls> tls = new AtomicReference<>();
-  private final TlsMismatchLog trouble = new TlsMismatchLog();
+  private final TlsMismatchLog tlsMismatchLog = new TlsMismatchLog();
   /** The last connection of each member that has sent a request, in the order of arrival. Owned by the loop. */
   private final Map<Long, Long> newest = new HashMap<>();
   private long visits;
@@ -157,9 +157,9 @@ public final class PeerListener {
                   new TlsFailures(cause -> engines.visitFailed(visitor.remoteAddress(), cause)));
             }
             visitor.pipeline()
-                .addLast(new PageReader(pages::get, trouble))
+                .addLast(new PageReader(pages::get, tlsMismatchLog))
                 .addLast(GREETING, Frame.decoder(Hello.BYTES))
-                .addLast(new Visitor());
+                .addLast(new IncomingConnection());
           }
         });
     return address instanceof UnixDomainSocketAddress file
@@ -175,7 +175,7 @@ public final class PeerListener {
   }
 
   /** One connection of another member. */
-  private final class Visitor extends SimpleChannelInboundHandler<ByteBuf> {
+  private final class IncomingConnection extends SimpleChannelInboundHandler<ByteBuf> {
     private final long visit = ++visits;
     private @Nullable Hello hello;
     private boolean lost;
@@ -228,7 +228,7 @@ public final class PeerListener {
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
       LOG.debug("closing a peer connection: {}", cause.toString());
-      trouble.broke(context, cause);
+      tlsMismatchLog.broke(context, cause);
       ChannelFuture _ = context.close();
     }
 

@@ -40,7 +40,7 @@ final class StalledLogCheckTest {
   @Test
   void who_leads_again_begins_anew() {
     assertFalse(after(0, 5, 6));
-    check.rest();
+    check.reset();
     assertFalse(after(9, 5, 6));
     assertTrue(after(2, 5, 6));
   }

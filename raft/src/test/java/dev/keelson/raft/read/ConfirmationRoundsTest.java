@@ -111,7 +111,7 @@ final class ConfirmationRoundsTest {
   }
 
   private void answer(long member, long number, long term) throws InterruptedException {
-    still.run(() -> confirmationRounds.answered(member, FakeHeartbeats.way(member), number, term));
+    still.run(() -> confirmationRounds.answered(member, FakeHeartbeats.connection(member), number, term));
   }
 
   private static final class FakeHeartbeats implements Heartbeats {
@@ -119,7 +119,7 @@ final class ConfirmationRoundsTest {
     private long mark = 10;
     private int majority = 2;
 
-    private static Object way(long member) {
+    private static Object connection(long member) {
       return "way to " + member;
     }
 
@@ -144,8 +144,8 @@ final class ConfirmationRoundsTest {
 
   private record FakeBeat(long memberId, long mark, List<Long> sent) implements Heartbeats.Beat {
     @Override
-    public Object way() {
-      return FakeHeartbeats.way(memberId);
+    public Object connection() {
+      return FakeHeartbeats.connection(memberId);
     }
 
     @Override

@@ -31,9 +31,9 @@ final class MemberApplier {
       bootstrap.members().forEach(member -> {
         countLookUps(tree, member.equals(bootstrap.members().getFirst()));
         store(draft, member);
-        tree.apply(new TreeCommand.Create(note(member.id(), "raftAttributes"), false, Bytes.EMPTY, NEVER));
+        tree.apply(new TreeCommand.Create(clusterPath(member.id(), "raftAttributes"), false, Bytes.EMPTY, NEVER));
       });
-      tree.apply(new TreeCommand.Set(note("/version"), false, Bytes.EMPTY, NEVER));
+      tree.apply(new TreeCommand.Set(clusterPath("/version"), false, Bytes.EMPTY, NEVER));
       draft.addEffect(new EntryEffects.MembersChanged());
     }
     return new Reply.Done(draft.revision());
@@ -42,60 +42,61 @@ final class MemberApplier {
   static Reply publish(Draft draft, TreeApplier tree, Command.PublishMember publish) {
     draft.smallRows().get(RowKey.member(publish.id())).map(MemberRow::decode).ifPresent(known -> {
       store(draft, new Member(known.id(), publish.name(), known.peerUrls(), publish.clientUrls(), known.learner()));
-      tree.apply(new TreeCommand.Set(note(known.id(), "attributes"), false, Bytes.EMPTY, NEVER));
+      tree.apply(new TreeCommand.Set(clusterPath(known.id(), "attributes"), false, Bytes.EMPTY, NEVER));
       draft.addEffect(new EntryEffects.MembersChanged()); // other members now know that this one has run
     });
     return new Reply.Done(draft.revision());
   }
 
   static Reply add(Draft draft, TreeApplier tree, Member member, int learnersMax) {
-    MemberList roll = roll(draft, tree);
-    Optional<Refusal> refusal = roll.refusalToAdd(member, learnersMax);
+    MemberList memberList = memberList(draft, tree);
+    Optional<Refusal> refusal = memberList.refusalToAdd(member, learnersMax);
     if (refusal.isPresent()) {
       return new Reply.Refused(draft.revision(), refusal.get());
     }
-    tree.apply(new TreeCommand.Create(note(member.id(), "raftAttributes"), false, Bytes.EMPTY, NEVER));
-    return changed(draft, roll.with(member), member);
+    tree.apply(new TreeCommand.Create(clusterPath(member.id(), "raftAttributes"), false, Bytes.EMPTY, NEVER));
+    return changed(draft, memberList.with(member), member);
   }
 
   static Reply remove(Draft draft, TreeApplier tree, long id) {
-    MemberList roll = roll(draft, tree);
-    Optional<Refusal> refusal = roll.refusalToTouch(id);
+    MemberList memberList = memberList(draft, tree);
+    Optional<Refusal> refusal = memberList.refusalToTouch(id);
     if (refusal.isPresent()) {
       return new Reply.Refused(draft.revision(), refusal.get());
     }
     draft.smallRows().delete(RowKey.member(id));
     draft.smallRows().put(RowKey.removedMember(id), RowKey.NOTHING);
-    tree.apply(new TreeCommand.Delete(note("/members/" + Long.toHexString(id)), true, true, 0));
-    tree.apply(new TreeCommand.Create(note("/removed_members/" + Long.toHexString(id)), false, Bytes.EMPTY, NEVER));
+    tree.apply(new TreeCommand.Delete(clusterPath("/members/" + Long.toHexString(id)), true, true, 0));
+    tree.apply(
+        new TreeCommand.Create(clusterPath("/removed_members/" + Long.toHexString(id)), false, Bytes.EMPTY, NEVER));
     draft.addEffect(new EntryEffects.MembersChanged());
-    return new Reply.Members(draft.revision(), roll.without(id));
+    return new Reply.Members(draft.revision(), memberList.without(id));
   }
 
   static Reply promote(Draft draft, TreeApplier tree, long id) {
-    MemberList roll = roll(draft, tree);
-    Optional<Refusal> refusal = roll.refusalToPromote(id);
+    MemberList memberList = memberList(draft, tree);
+    Optional<Refusal> refusal = memberList.refusalToPromote(id);
     if (refusal.isPresent()) {
       return new Reply.Refused(draft.revision(), refusal.get());
     }
-    Member known = roll.member(id);
-    return update(draft, tree, roll, new Member(id, known.name(), known.peerUrls(), known.clientUrls(), false));
+    Member known = memberList.member(id);
+    return update(draft, tree, memberList, new Member(id, known.name(), known.peerUrls(), known.clientUrls(), false));
   }
 
   static Reply change(Draft draft, TreeApplier tree, Command.ChangeMember change) {
-    MemberList roll = roll(draft, tree);
-    Optional<Refusal> refusal = roll.refusalToMove(change.id(), change.peerUrls());
+    MemberList memberList = memberList(draft, tree);
+    Optional<Refusal> refusal = memberList.refusalToMove(change.id(), change.peerUrls());
     if (refusal.isPresent()) {
       return new Reply.Refused(draft.revision(), refusal.get());
     }
-    Member known = roll.member(change.id());
-    return update(draft, tree, roll,
+    Member known = memberList.member(change.id());
+    return update(draft, tree, memberList,
         new Member(known.id(), known.name(), change.peerUrls(), known.clientUrls(), known.learner()));
   }
 
-  private static Reply update(Draft draft, TreeApplier tree, MemberList roll, Member member) {
-    tree.apply(new TreeCommand.Update(note(member.id(), "raftAttributes"), Bytes.EMPTY, NEVER));
-    return changed(draft, roll.with(member), member);
+  private static Reply update(Draft draft, TreeApplier tree, MemberList memberList, Member member) {
+    tree.apply(new TreeCommand.Update(clusterPath(member.id(), "raftAttributes"), Bytes.EMPTY, NEVER));
+    return changed(draft, memberList.with(member), member);
   }
 
   private static Reply changed(Draft draft, MemberList next, Member member) {
@@ -105,13 +106,13 @@ final class MemberApplier {
   }
 
   /** As in etcd, the present and the removed members are read before anything is changed. */
-  private static MemberList roll(Draft draft, TreeApplier tree) {
+  private static MemberList memberList(Draft draft, TreeApplier tree) {
     var members = draft.smallRows().all(RowKey.memberStart(), RowKey.memberEnd()).values().stream()
         .map(MemberRow::decode).toList();
     var removed = draft.smallRows().all(RowKey.removedMemberStart(), RowKey.removedMemberEnd()).keySet().stream()
         .map(row -> RowKey.removedMemberId(row.array())).collect(Collectors.toUnmodifiableSet());
-    tree.gotten(true);
-    tree.gotten(!removed.isEmpty());
+    tree.countGet(true);
+    tree.countGet(!removed.isEmpty());
     return new MemberList(members, removed);
   }
 
@@ -122,16 +123,16 @@ final class MemberApplier {
   /** Counts etcd's v2 gets before it adds a member: one for the members and, if there are any, one for removed ones. */
   private static void countLookUps(TreeApplier tree, boolean first) {
     if (!first) {
-      tree.gotten(true);
+      tree.countGet(true);
     }
-    tree.gotten(false);
+    tree.countGet(false);
   }
 
-  private static TreePath note(long memberId, String what) {
-    return note("/members/" + Long.toHexString(memberId) + "/" + what);
+  private static TreePath clusterPath(long memberId, String what) {
+    return clusterPath("/members/" + Long.toHexString(memberId) + "/" + what);
   }
 
-  private static TreePath note(String path) {
+  private static TreePath clusterPath(String path) {
     return new TreePath(Namespace.CLUSTER, Bytes.utf8(path));
   }
 }

@@ -25,7 +25,7 @@ public final class WatchHub implements CommitListener, AutoCloseable {
   private final CatchUp catchUp;
   private final CommitDispatcher commitDispatcher;
   private final ProgressNotifier progress;
-  private boolean goingOn;
+  private boolean catchUpPosted;
 
   /**
    * @param loop the hub's own loop, which it closes
@@ -160,15 +160,15 @@ public final class WatchHub implements CommitListener, AutoCloseable {
       loop.assertOwned();
       commitDispatcher.take();
       task.run();
-      goOn();
+      continueCatchUp();
     });
   }
 
   /** Serves some late watchers, and posts the rest behind the loop's other tasks. */
-  private void goOn() {
-    if (catchUp.step() && !goingOn) {
-      goingOn = true;
-      post(() -> goingOn = false);
+  private void continueCatchUp() {
+    if (catchUp.step() && !catchUpPosted) {
+      catchUpPosted = true;
+      post(() -> catchUpPosted = false);
     }
   }
 }

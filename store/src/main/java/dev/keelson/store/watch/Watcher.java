@@ -31,7 +31,7 @@ final class Watcher {
     return state;
   }
 
-  void stand(WatcherState next) {
+  void setState(WatcherState next) {
     state = next;
   }
 

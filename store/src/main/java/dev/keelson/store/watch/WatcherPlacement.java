@@ -25,14 +25,14 @@ final class WatcherPlacement {
 
   /** Sets the first state of a new watcher. */
   void put(Watcher watcher, WatcherState state) {
-    watcher.stand(state);
+    watcher.setState(state);
     enter(watcher, state);
   }
 
   void move(Watcher watcher, Transition transition) {
     WatcherState before = watcher.state();
     WatcherState after = before.after(transition);
-    watcher.stand(after);
+    watcher.setState(after);
     if (before instanceof WatcherState.CatchingUp && after instanceof WatcherState.CatchingUp) {
       readyUnlessFull(watcher); // and it keeps its turn among the others of its stream
       return;

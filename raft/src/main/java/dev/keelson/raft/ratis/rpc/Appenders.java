@@ -71,7 +71,7 @@ public final class Appenders implements Heartbeats {
   /** Is notified when a follower has answered a request in the leader's term. */
   @FunctionalInterface
   public interface Answers {
-    void answered(long memberId, Object way, long number, long term);
+    void answered(long memberId, Object connection, long number, long term);
   }
 
   public void report(Answers to) {
@@ -276,7 +276,7 @@ public final class Appenders implements Heartbeats {
 
   private record AppenderBeat(long memberId, PeerAppender appender, long mark) implements Beat {
     @Override
-    public Object way() {
+    public Object connection() {
       return appender;
     }
 

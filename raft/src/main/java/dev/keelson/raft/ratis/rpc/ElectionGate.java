@@ -24,7 +24,7 @@ final class ElectionGate {
   private ElectionGate() {}
 
   /** Returns the request with the "initializing" flag that fits this member's configuration. */
-  static AppendEntriesRequestProto judge(RaftServer server, AppendEntriesRequestProto request) throws IOException {
+  static AppendEntriesRequestProto adjust(RaftServer server, AppendEntriesRequestProto request) throws IOException {
     RaftGroupId group = ProtoUtils.toRaftGroupId(request.getServerRequest().getRaftGroupId());
     RaftServer.Division self = server.getDivision(group);
     if (self.getInfo().getLifeCycleState() != LifeCycle.State.STARTING) {

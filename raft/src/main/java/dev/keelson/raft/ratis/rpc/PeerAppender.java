@@ -368,8 +368,8 @@ final class PeerAppender extends LogAppenderBase {
       getFollower().increaseNextIndex(request.getEntries(count - 1).getIndex() + 1);
     }
     getFollower().updateLastRpcSendTime(count == 0);
-    Duration patience = count == 0 ? ANSWER_MAX : CONFIRMATION_MAX;
-    CompletableFuture<byte[]> _ = link.callOrBreak(Method.APPEND, RaftMessages.payload(request), patience)
+    Duration timeout = count == 0 ? ANSWER_MAX : CONFIRMATION_MAX;
+    CompletableFuture<byte[]> _ = link.callOrBreak(Method.APPEND, RaftMessages.payload(request), timeout)
         .whenComplete((bytes, lost) -> {
           aside = AsideGate.isRefusal(lost);
           if (bytes == null) {

@@ -196,7 +196,7 @@ public final class PeerRpc implements RaftServerRpc {
     try {
       parts.aside.pass();
       Q request = RaftMessages.parse(parser, bytes);
-      return parts.blankMember.isOne()
+      return parts.blankMember.isBlank()
           ? parts.blankMember.ask(MemberIds.of(RaftPeerId.valueOf(head.apply(request).getRequestorId())))
               .thenCompose(_ -> handler.apply(request))
           : handler.apply(request);
@@ -216,9 +216,9 @@ public final class PeerRpc implements RaftServerRpc {
       if (beat && !parts.oldCopy.isWhole(request, last(self))) {
         throw new IOException("this member has lost some of its data");
       }
-      AppendEntriesRequestProto judged = ElectionGate.judge(server, request);
+      AppendEntriesRequestProto adjusted = ElectionGate.adjust(server, request);
       CompletableFuture<AppendEntriesReplyProto> answer =
-          parts.steps.take(() -> OverlappingAppends.append(self, judged));
+          parts.steps.take(() -> OverlappingAppends.append(self, adjusted));
       return (beat ? answer : confirmed(self, request, bytes, answer)).thenApply(reply -> RaftMessages.payload(
           parts.watchers.addTo(AppendConfirmations.withCommit(reply, self.getRaftLog().getLastCommittedIndex()))));
     } catch (IOException refused) {

@@ -65,7 +65,7 @@ public final class TreeApplier {
   }
 
   /** Counts a get that etcd makes while it applies a command, but that this store does not need. */
-  public void gotten(boolean success) {
+  public void countGet(boolean success) {
     current().tally().countGet(success);
   }
 

@@ -33,7 +33,7 @@ public final class TreeReader {
   /** Returns a file from the cache of nodes; empty for everything else. */
   public static Optional<TreeReply> known(TreePath path, TreeState state, RecentNodes recent, long nowNanos) {
     NodeRow row = recent.at(path, state.index());
-    return row == null || row.dir() ? Optional.empty() : Optional.of(gotten(state, row.alone(path, nowNanos)));
+    return row == null || row.dir() ? Optional.empty() : Optional.of(getReply(state, row.alone(path, nowNanos)));
   }
 
   /** Returns a node; empty for a directory whose listing exceeds {@code heldBytesMax}. */
@@ -43,10 +43,10 @@ public final class TreeReader {
       case LookupResult.Missing(var first) -> Optional.of(refused(TreeRefusal.Code.KEY_NOT_FOUND, first));
       case LookupResult.Found(var row) -> {
         if (!row.dir()) {
-          yield Optional.of(gotten(state, row.alone(path, nowNanos)));
+          yield Optional.of(getReply(state, row.alone(path, nowNanos)));
         }
         try (var walk = new Walk(reading, path, row, recursive, nowNanos)) {
-          yield Listing.of(walk, heldBytesMax).map(node -> gotten(state, node));
+          yield Listing.of(walk, heldBytesMax).map(node -> getReply(state, node));
         }
       }
     };
@@ -64,7 +64,7 @@ public final class TreeReader {
       }
       NodeRow row = NodeRow.decode(bytes);
       recent.keep(path, row, state.index());
-      return row.dir() ? Optional.empty() : Optional.of(gotten(state, row.alone(path, nowNanos)));
+      return row.dir() ? Optional.empty() : Optional.of(getReply(state, row.alone(path, nowNanos)));
     } catch (NotInMemory _) {
       return Optional.empty();
     }
@@ -97,7 +97,7 @@ public final class TreeReader {
     }).find(path);
   }
 
-  private static TreeReply gotten(TreeState state, TreeNode node) {
+  private static TreeReply getReply(TreeState state, TreeNode node) {
     return new TreeReply.Happened(state.index(), new TreeEvent(Action.GET, node, Optional.empty(), false));
   }
 
