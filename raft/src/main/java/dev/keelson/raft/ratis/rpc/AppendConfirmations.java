@@ -29,6 +29,18 @@ final class AppendConfirmations {
   }
 
   /**
+   * Rejects an append that a later term has overtaken. Ratis releases its lock between checking the leader's term and
+   * appending. A vote in between ignores the entries, so the old leader must not count them towards a commit.
+   *
+   * @param term this member's term after the entries were added to its log
+   */
+  static CompletableFuture<AppendEntriesReplyProto> inTerm(
+      CompletableFuture<AppendEntriesReplyProto> answer, long leaderTerm, long term) {
+    return term <= leaderTerm ? answer
+        : answer.thenApply(reply -> reply.toBuilder().setResult(AppendResult.NOT_LEADER).setTerm(term).build());
+  }
+
+  /**
    * Caps the commit index in a response. Ratis can report the leader's commit index while the disk is behind it. Others
    * would remember that, and mistake this member's data for an old copy after a power cut ({@link OldCopyCheck}).
    *

@@ -219,7 +219,9 @@ public final class PeerRpc implements RaftServerRpc {
       AppendEntriesRequestProto adjusted = ElectionGate.adjust(server, request);
       CompletableFuture<AppendEntriesReplyProto> answer =
           parts.steps.take(() -> OverlappingAppends.append(self, adjusted));
-      return (beat ? answer : confirmed(self, request, bytes, answer)).thenApply(reply -> RaftMessages.payload(
+      var response = beat ? answer
+          : confirmed(self, request, bytes, AppendConfirmations.inTerm(answer, request.getLeaderTerm(), term(self)));
+      return response.thenApply(reply -> RaftMessages.payload(
           parts.watchers.addTo(AppendConfirmations.withCommit(reply, self.getRaftLog().getLastCommittedIndex()))));
     } catch (IOException refused) {
       return CompletableFuture.failedFuture(refused);
@@ -239,6 +241,13 @@ public final class PeerRpc implements RaftServerRpc {
     return space.isDone() ? written : written.thenCompose(reply -> reply.getResult() == AppendResult.SUCCESS
         ? space.thenApply(_ -> reply)
         : CompletableFuture.completedFuture(reply));
+  }
+
+  /** Waits for a vote in progress, which holds this lock from reading the log until it has changed the term. */
+  private static long term(RaftServer.Division self) {
+    synchronized (self) {
+      return self.getInfo().getCurrentTerm();
+    }
   }
 
   /** Returns the last index in the log or the state. */

@@ -45,6 +45,15 @@ final class AppendConfirmationsTest {
     assertEquals(ahead, AppendConfirmations.withCommit(ahead, 10));
   }
 
+  @Test
+  void entries_that_a_vote_has_overtaken_are_not_confirmed() {
+    assertEquals(AppendResult.SUCCESS,
+        AppendConfirmations.inTerm(atOnce(AppendResult.SUCCESS), 4, 4).join().getResult());
+    AppendEntriesReplyProto overtaken = AppendConfirmations.inTerm(atOnce(AppendResult.SUCCESS), 4, 5).join();
+    assertEquals(AppendResult.NOT_LEADER, overtaken.getResult());
+    assertEquals(5, overtaken.getTerm());
+  }
+
   private static CompletableFuture<AppendEntriesReplyProto> atOnce(AppendResult result) {
     return CompletableFuture.completedFuture(reply(result, 2));
   }
