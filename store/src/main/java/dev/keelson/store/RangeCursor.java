@@ -3,9 +3,7 @@ package dev.keelson.store;
 import dev.keelson.store.model.KeyValue;
 import java.util.Optional;
 
-/**
- * Iterates over the rows of a large range, all from the same state. Not for concurrent use, but the thread may change.
- */
+/** Iterates over the rows of a large range, all from the same state. One thread at a time uses it. */
 public interface RangeCursor extends AutoCloseable {
   /**
    * The totals, which are known before the rows are read.

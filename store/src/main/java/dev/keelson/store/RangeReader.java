@@ -60,10 +60,7 @@ final class RangeReader {
         : Optional.empty();
   }
 
-  /**
-   * Collects rows up to the size limit. Beyond it, only measures the rest, and streams everything in a second pass over
-   * the same image.
-   */
+  /** Collects rows up to the size limit. A larger range is only measured, and then streamed in a second pass. */
   private static RangeAnswer inKeyOrder(Image image, KeySpace keys, RangeQuery query, long heldBytesMax) {
     var held = new ArrayList<KeyValue>();
     long wireBytes = 0;

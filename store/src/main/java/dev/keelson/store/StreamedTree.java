@@ -5,10 +5,7 @@ import dev.keelson.store.v2.TreePart;
 import dev.keelson.store.v2.TreeReply;
 import java.util.Optional;
 
-/**
- * A listing of the v2 tree that is read while it is sent. It holds its image open until it is closed. One thread at a
- * time uses it.
- */
+/** Streams a listing of the v2 tree, and holds its image until it is closed. One thread at a time uses it. */
 final class StreamedTree implements TreeCursor {
   private final Image image;
   private final TreeCursor parts;

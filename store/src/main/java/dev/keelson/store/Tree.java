@@ -17,10 +17,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiFunction;
 import java.util.function.Predicate;
 
-/**
- * Read access to the v2 API's tree as this member has applied it. Thread-safe; {@link #getCached} never waits for the
- * disk.
- */
+/** Reads the v2 API's tree as this member has applied it. Thread-safe; {@link #getCached} never blocks. */
 public final class Tree implements TreeHistory {
   private final Published published;
   private final AtomicLong found = new AtomicLong();

@@ -48,9 +48,7 @@ public final class AppliedMark {
     this.bytes = bytes;
   }
 
-  /**
-   * Returns the path of the file. It is next to the checkpoint directory, and so on the state's disk, not the log's.
-   */
+  /** Returns the file's path next to the checkpoint directory, which is on the state's disk, not the log's. */
   public static Path beside(Path checkpoints) {
     return checkpoints.resolveSibling("applied");
   }

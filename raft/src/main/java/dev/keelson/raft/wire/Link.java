@@ -138,9 +138,7 @@ public final class Link {
     }
   }
 
-  /**
-   * Fails overdue calls. A slow connection is not dead: a request that has not been sent yet cannot have been answered.
-   */
+  /** Fails overdue calls. A connection that is still sending is kept, because a request may not have left yet. */
   void sweep() {
     loop.assertOwned();
     long now = time.monotonicNanos();

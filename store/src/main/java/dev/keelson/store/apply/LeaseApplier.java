@@ -67,9 +67,7 @@ final class LeaseApplier {
     draft.smallRows().put(RowKey.lease(lease.id()), LeaseRow.encode(lease));
   }
 
-  /**
-   * Returns the keys that were attached before this entry, or touched by it, and whose newest version has the lease.
-   */
+  /** Returns the keys whose newest version has the lease, including those that this entry has changed. */
   private static SortedSet<Bytes> attached(Draft draft, long id) {
     var keys = new TreeSet<>(draft.pendingKeys().keys(KeyRange.ALL).keySet());
     try (Rows rows = draft.reading().rows(RowKey.attachment(id, Bytes.EMPTY), RowKey.attachmentEnd(id))) {

@@ -8,10 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/**
- * All key ranges that one user may read, or write. Adjacent ranges are merged, so a request may span several
- * permissions. Immutable.
- */
+/** The key ranges that a user may read, or write, merged so that a request may span several. Immutable. */
 final class Rights {
   /** The merged ranges, by their first key. */
   private final TreeMap<Bytes, KeyRange> ranges = new TreeMap<>();

@@ -11,10 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/**
- * Reads what {@link FieldWriter} has written. Every length is checked against the bytes that are left. An instance
- * lives for one call.
- */
+/** Reads what {@link FieldWriter} has written, and checks every length. An instance lives for one call. */
 public final class FieldReader {
   private final byte[] source;
   private final int end;

@@ -2,10 +2,7 @@ package dev.keelson.store.command;
 
 import dev.keelson.store.auth.AuthRefusal;
 
-/**
- * Why the store did not execute a request. A value and never an exception, because refusing is part of the replicated
- * state machine.
- */
+/** Why the store refused a request. It is a value, not an exception, because refusals are replicated results. */
 public sealed interface Refusal {
   record Compacted(long asked, long compactedTo) implements Refusal {}
 

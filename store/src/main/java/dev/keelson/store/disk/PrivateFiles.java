@@ -50,10 +50,7 @@ public final class PrivateFiles {
     }
   }
 
-  /**
-   * Removes the permissions of other users that earlier versions, or a permissive umask, have left on a directory and
-   * its content.
-   */
+  /** Removes other users' permissions from a tree. Earlier releases or a permissive umask may have left them. */
   public static void restrictTree(Path directory) throws IOException {
     Files.walkFileTree(directory.toRealPath(), new SimpleFileVisitor<>() {
       @Override

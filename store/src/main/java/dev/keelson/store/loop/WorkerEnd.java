@@ -3,7 +3,7 @@ package dev.keelson.store.loop;
 import dev.keelson.base.worker.Worker;
 import java.time.Duration;
 
-/** Waits for a worker that uses RocksDB. Closing the database under it would crash the process.  */
+/** Waits for a worker that uses RocksDB to end. Closing the database under it would crash the process. */
 public final class WorkerEnd {
   private WorkerEnd() {}
 

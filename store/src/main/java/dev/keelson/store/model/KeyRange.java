@@ -12,9 +12,7 @@ public record KeyRange(Bytes from, Optional<Bytes> to) {
 
   public static final KeyRange ALL = new KeyRange(Bytes.EMPTY, Optional.empty());
 
-  /**
-   * Converts etcd's key and range end. An empty end means that key alone, and {@code \0} all keys from {@code key} on.
-   */
+  /** Converts etcd's key and range end. An empty end means that key alone, and {@code \0} no upper bound. */
   public static KeyRange of(Bytes key, Bytes rangeEnd) {
     if (rangeEnd.isEmpty()) {
       return single(key);

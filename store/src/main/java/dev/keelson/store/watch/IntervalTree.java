@@ -94,9 +94,7 @@ final class IntervalTree<V> {
     search(node.right, key, found);
   }
 
-  /**
-   * Splits the ranges into those below and those above {@code range}; the range itself is above if {@code sameAbove}.
-   */
+  /** Splits the tree at {@code range}, which itself goes to the upper half if {@code sameAbove}. */
   private static <V> Halves<V> split(@Nullable Node<V> node, KeyRange range, boolean sameAbove) {
     if (node == null) {
       return new Halves<>(null, null);

@@ -10,9 +10,7 @@ import java.util.concurrent.Executor;
 import java.util.function.LongConsumer;
 import java.util.random.RandomGenerator;
 
-/**
- * Delivers every commit to every watcher, once and in order. All methods return immediately; any thread may call them.
- */
+/** Delivers every commit to every watcher, once and in order. Thread-safe; all methods return immediately. */
 public final class WatchHub implements CommitListener, AutoCloseable {
   private final Loop loop;
   private final ChangeQueue queue = new ChangeQueue();

@@ -7,10 +7,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/**
- * Watchers that want the same events, which are selected and encoded once for all of them. Only the hub's loop calls
- * it.
- */
+/** Watchers that want the same events, which are selected and encoded once. Only the hub's loop calls it. */
 final class WatcherGroup {
   final EventSelection want;
 
