@@ -12,9 +12,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Gives up what other members can do better: a witness hands leadership on, and a member that is short of disk space
- * also stops replicating. To Raft that is a partition, so a wrong decision can cost time but no data. It sends nothing
- * while there is nothing to give up. Loop-owned, except where noted.
+ * Transfers leadership away from a witness or a member short of disk space. The latter also stops replicating. Raft
+ * sees that as a partition, so a wrong decision costs time but no data. Other members are queried only in these two
+ * cases. Only the replica's loop calls it, except for {@link #participation}.
  */
 public final class StepAside {
   private static final Logger LOG = LoggerFactory.getLogger(StepAside.class);
@@ -22,7 +22,7 @@ public final class StepAside {
   private final Loop loop;
   private final Group group;
   private final long selfId;
-  private final long patienceTurns;
+  private final long electionTurns;
   private final Map<Long, Fitness> others = new HashMap<>();
   private final Set<Long> queried = new HashSet<>();
   private volatile Participation participation = Participation.NORMAL;
@@ -38,18 +38,20 @@ public final class StepAside {
 
     Set<Long> voters();
 
-    /** Fails after an election timeout at most. */
+    /** Queries a member's fitness. Fails after an election timeout at most. */
     CompletableFuture<Fitness> fitness(long memberId);
 
     CompletableFuture<Void> handOver(Set<Long> voters);
   }
 
-  /** @param patienceTurns how long an election may take; in turns, so that a stall of this member does not count */
-  public StepAside(Loop loop, Group group, long selfId, long patienceTurns) {
+  /**
+   * @param electionTurns how long an election may take, counted in turns so that a stall of this member does not count
+   */
+  public StepAside(Loop loop, Group group, long selfId, long electionTurns) {
     this.loop = loop;
     this.group = group;
     this.selfId = selfId;
-    this.patienceTurns = patienceTurns;
+    this.electionTurns = electionTurns;
   }
 
   public void avoidLeadership() {
@@ -61,7 +63,6 @@ public final class StepAside {
     this.stays = stays;
   }
 
-  /** Any thread. */
   public Participation participation() {
     return participation;
   }
@@ -97,7 +98,7 @@ public final class StepAside {
     boolean isSpare = Fitness.suffice(others.values(), voters.size());
     turnsWithoutMajority = isDiskShort && !isSpare ? turnsWithoutMajority + 1 : 0;
     boolean votes = voters.contains(selfId);
-    if ((votes && voters.size() < 3) || turnsWithoutMajority > patienceTurns) {
+    if ((votes && voters.size() < 3) || turnsWithoutMajority > electionTurns) {
       // A learner must raise no alarm. It does not stay aside either, because it may have missed its promotion.
       return votes ? Participation.NEEDED : Participation.NORMAL;
     }
@@ -114,7 +115,7 @@ public final class StepAside {
   private void handOver() {
     Set<Long> successors = Fitness.successors(others, isWitness);
     if (!successors.isEmpty()) {
-      turnsUntilHandOver = patienceTurns;
+      turnsUntilHandOver = electionTurns;
       LOG.info("transferring leadership, because this member is {}", isWitness ? "a witness" : "short of disk space");
       var _ = group.handOver(successors);
     }

@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Ends connections to removed members, and stops this member when it was removed itself. Loop-owned.
+ * Disconnects removed members, and stops this member if it is removed. Only the replica's loop calls it.
  *
  * <p>A removed member continues until the configuration without it is in force: a cluster of two needs it for that.
  */
@@ -47,12 +47,12 @@ public final class MemberRemoval {
     }
     out = outNow;
     if (out && time.monotonicNanos() - outSinceNanos > GRACE.toNanos()) {
-      go();
+      reportRemoval();
     }
   }
 
-  /** Another member says that this one has been removed. */
-  public void go() {
+  /** Reports this member's removal to the listener, once. */
+  public void reportRemoval() {
     if (!gone) {
       gone = true;
       listener.expelled();

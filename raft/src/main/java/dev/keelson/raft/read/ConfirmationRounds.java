@@ -14,7 +14,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Confirms by rounds of heartbeats that this member still leads. Loop-owned.
+ * Confirms by rounds of heartbeats that this member still leads. Only the replica's loop calls it.
  *
  * <p>A round answers every request that was made before it started, so many requests share one.
  */
@@ -48,29 +48,30 @@ public final class ConfirmationRounds {
     waiting.add(index);
     if (!starting) {
       starting = true;
-      loop.post(this::startSoon); // after whatever else has arrived by now
+      loop.post(this::startSoon); // so that requests already queued on the loop share the round
     }
     return index;
   }
 
   public void roleChanged() {
     loop.assertOwned();
-    List<CompletableFuture<Long>> disappointed = waiting;
+    List<CompletableFuture<Long>> pending = waiting;
     waiting = new ArrayList<>();
-    rounds.forEach(round -> disappointed.addAll(round.askers));
+    rounds.forEach(round -> pending.addAll(round.callers));
     rounds.clear();
     heartbeats.listen(false);
-    disappointed.forEach(asker -> asker.completeExceptionally(new NotLeading()));
+    pending.forEach(caller -> caller.completeExceptionally(new NotLeading()));
   }
 
-  /** A member has answered a request of this leader's, in the leader's term. */
-  public void answered(long memberId, Object way, long number, long term) {
+  /** Counts a follower's response to this leader, and completes the rounds that then have a majority. */
+  public void answered(long memberId, Object connection, long number, long term) {
     loop.assertOwned();
     for (Iterator<Round> all = rounds.iterator(); all.hasNext();) {
       Round round = all.next();
-      if (round.term == term && round.acceptAnswer(memberId, way, number) && heartbeats.isMajority(round.confirmedBy)) {
+      if (round.term == term && round.acceptAnswer(memberId, connection, number)
+          && heartbeats.isMajority(round.confirmedBy)) {
         all.remove();
-        round.askers.forEach(asker -> asker.complete(round.index));
+        round.callers.forEach(caller -> caller.complete(round.index));
       }
     }
     if (rounds.isEmpty()) {
@@ -79,7 +80,7 @@ public final class ConfirmationRounds {
     startIfPossible();
   }
 
-  /** How often heartbeats had to go out again, because no majority had answered. Any thread. */
+  /** Returns how often heartbeats were repeated because no majority had responded. Thread-safe. */
   public long repeated() {
     return repeated.get();
   }
@@ -97,7 +98,7 @@ public final class ConfirmationRounds {
     Round round = new Round(term, heartbeats.commitIndex(), waiting);
     waiting = new ArrayList<>();
     if (heartbeats.isMajority(Set.of())) {
-      round.askers.forEach(asker -> asker.complete(round.index));
+      round.callers.forEach(caller -> caller.complete(round.index));
       return;
     }
     rounds.add(round);
@@ -122,7 +123,7 @@ public final class ConfirmationRounds {
     });
   }
 
-  /** This member does not lead, or leads no more. */
+  /** This member does not lead, or no longer leads. */
   public static final class NotLeading extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
@@ -134,29 +135,29 @@ public final class ConfirmationRounds {
   private static final class Round {
     private final long term;
     private final long index;
-    private final List<CompletableFuture<Long>> askers;
+    private final List<CompletableFuture<Long>> callers;
     private final Map<Object, Heartbeats.Beat> beats = new LinkedHashMap<>();
     private final Set<Long> confirmedBy = new HashSet<>();
 
-    private Round(long term, long index, List<CompletableFuture<Long>> askers) {
+    private Round(long term, long index, List<CompletableFuture<Long>> callers) {
       this.term = term;
       this.index = index;
-      this.askers = askers;
+      this.callers = callers;
     }
 
-    /** A way that is known keeps its mark: an answer to the first heartbeat is as good as one to the second. */
-    private void send(List<Heartbeats.Beat> ways) {
-      for (Heartbeats.Beat beat : ways) {
+    /** Keeps the first mark of each connection, because a response to an earlier heartbeat of the round counts too. */
+    private void send(List<Heartbeats.Beat> current) {
+      for (Heartbeats.Beat beat : current) {
         if (!confirmedBy.contains(beat.memberId())) {
-          beats.putIfAbsent(beat.way(), beat);
+          beats.putIfAbsent(beat.connection(), beat);
           beat.send();
         }
       }
     }
 
-    /** Answers to requests made before the round say nothing; then another heartbeat has to go. */
-    private boolean acceptAnswer(long memberId, Object way, long number) {
-      Heartbeats.Beat beat = beats.get(way);
+    /** A response to a request from before the round proves nothing, so it triggers another heartbeat. */
+    private boolean acceptAnswer(long memberId, Object connection, long number) {
+      Heartbeats.Beat beat = beats.get(connection);
       if (beat == null || confirmedBy.contains(memberId)) {
         return false;
       }

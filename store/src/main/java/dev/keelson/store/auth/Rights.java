@@ -8,12 +8,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/**
- * All key ranges that one user may read, or write. Adjacent ranges are merged, so a request may span several
- * permissions.
- */
+/** The key ranges that a user may read, or write, merged so that a request may span several. Immutable. */
 final class Rights {
-  /** By where they begin; none touches another. */
+  /** The merged ranges, by their first key. */
   private final TreeMap<Bytes, KeyRange> ranges = new TreeMap<>();
 
   Rights(List<KeyRange> granted) {

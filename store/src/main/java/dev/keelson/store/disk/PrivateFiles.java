@@ -50,10 +50,7 @@ public final class PrivateFiles {
     }
   }
 
-  /**
-   * Removes the permissions of other users that earlier versions, or a permissive umask, have left on a directory and
-   * its content.
-   */
+  /** Removes other users' permissions from a tree. Earlier releases or a permissive umask may have left them. */
   public static void restrictTree(Path directory) throws IOException {
     Files.walkFileTree(directory.toRealPath(), new SimpleFileVisitor<>() {
       @Override
@@ -77,7 +74,7 @@ public final class PrivateFiles {
     });
   }
 
-  /** The same for one file or directory. If that is not permitted, the server continues with a warning. */
+  /** Removes other users' permissions from one file or directory. Only warns if that is not permitted. */
   public static void restrict(Path path) throws IOException {
     Set<PosixFilePermission> before = Files.getPosixFilePermissions(path);
     if (OWNERS.containsAll(before)) {

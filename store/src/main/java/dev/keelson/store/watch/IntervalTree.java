@@ -9,10 +9,10 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Ranges with a value each, findable by a key that they contain.
+ * Finds the ranges that contain a key, and their values. Only the hub's loop calls it.
  *
- * <p>Method: a treap (search tree by range, heap by random priority) in which every node knows the greatest end below
- * it, so that a search leaves out subtrees that end before the key. Expected O(log n + hits) for a search.
+ * <p>It is a treap (search tree by range, heap by random priority) in which every node knows the greatest end below it,
+ * so that a search leaves out subtrees that end before the key. Expected O(log n + hits) for a search.
  *
  * <p>References: Seidel, Aragon: Randomized Search Trees (1996); Cormen et al., Introduction to Algorithms, 14.3.
  */
@@ -94,9 +94,7 @@ final class IntervalTree<V> {
     search(node.right, key, found);
   }
 
-  /**
-   * Splits the ranges into those below and those above {@code range}; the range itself is above if {@code sameAbove}.
-   */
+  /** Splits the tree at {@code range}, which itself goes to the upper half if {@code sameAbove}. */
   private static <V> Halves<V> split(@Nullable Node<V> node, KeyRange range, boolean sameAbove) {
     if (node == null) {
       return new Halves<>(null, null);
