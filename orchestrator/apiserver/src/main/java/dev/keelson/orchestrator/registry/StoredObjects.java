@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.codec.Keys;
 import dev.keelson.orchestrator.codec.encode.JsonText;
 import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.resource.Resource;
@@ -26,7 +27,6 @@ import org.jspecify.annotations.Nullable;
 public final class StoredObjects implements ObjectRegistry {
   static final String ROOT = "/registry/";
   private static final ObjectMapper JSON = new ObjectMapper();
-  private static final int KEY_BYTES_MAX = JSON.getFactory().streamReadConstraints().getMaxNameLength();
   private static final long HOUR_SECONDS = 3_600;
 
   private final ObjectStore store;
@@ -153,14 +153,14 @@ public final class StoredObjects implements ObjectRegistry {
    * and managedFields turn values into keys.
    */
   private static void requireReadable(byte[] value) {
-    if (value.length <= KEY_BYTES_MAX) {
+    if (value.length <= Keys.BYTES_MAX) {
       return;
     }
     try (var tokens = JSON.createParser(value)) {
       tokens.nextToken();
       tokens.skipChildren();
     } catch (StreamConstraintsException _) {
-      throw Refusals.tooLarge("the object has a key of more than " + KEY_BYTES_MAX + " bytes: shorten it; the names of"
+      throw Refusals.tooLarge("the object has a key of more than " + Keys.BYTES_MAX + " bytes: shorten it; the names of"
           + " list items, such as environment variables, also become keys, in metadata.managedFields");
     } catch (IOException impossible) {
       throw new UncheckedIOException(impossible);

@@ -7,28 +7,24 @@ import dev.keelson.orchestrator.rules.fields.core.v1.PodSpecField;
 import dev.keelson.orchestrator.rules.fields.meta.v1.LabelSelectorField;
 import dev.keelson.orchestrator.value.Labels;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /** Warnings about deprecated node labels, and about selectors that match nothing. */
 final class SchedulingWarnings {
-  private static final Map<String, String> DEPRECATED = Map.of(
-      "beta.kubernetes.io/arch", replaced(14, "kubernetes.io/arch"),
-      "beta.kubernetes.io/os", replaced(14, "kubernetes.io/os"),
-      "failure-domain.beta.kubernetes.io/region", replaced(17, "topology.kubernetes.io/region"),
-      "failure-domain.beta.kubernetes.io/zone", replaced(17, "topology.kubernetes.io/zone"),
-      "beta.kubernetes.io/instance-type", replaced(17, "node.kubernetes.io/instance-type"),
-      "node-role.kubernetes.io/master", "use \"node-role.kubernetes.io/control-plane\" instead");
-
   private SchedulingWarnings() {}
 
-  private static String replaced(int minor, String successor) {
-    return "deprecated since v1." + minor + "; use \"" + successor + "\" instead";
+  private static Optional<String> deprecation(String label) {
+    if (label.equals("node-role.kubernetes.io/master")) {
+      return Optional.of("use \"node-role.kubernetes.io/control-plane\" instead");
+    }
+    int minor = label.equals("beta.kubernetes.io/arch") || label.equals("beta.kubernetes.io/os") ? 14 : 17;
+    return Optional.ofNullable(Labels.SUCCESSORS.get(label))
+        .map(successor -> "deprecated since v1." + minor + "; use \"" + successor + "\" instead");
   }
 
   static void ofNodes(PodSpecField spec, Findings found) {
     for (var key : spec.nodeSelector().keys()) {
-      Optional.ofNullable(DEPRECATED.get(key)).ifPresent(text -> found.add(spec.nodeSelector().key(key), text));
+      deprecation(key).ifPresent(text -> found.add(spec.nodeSelector().key(key), text));
     }
     var affinity = spec.affinity().nodeAffinity();
     affinity.requiredDuringSchedulingIgnoredDuringExecution().nodeSelectorTerms()
@@ -59,7 +55,7 @@ final class SchedulingWarnings {
   }
 
   private static void label(FieldValue key, Findings found) {
-    Optional.ofNullable(DEPRECATED.get(key.text())).ifPresent(text -> found.add(key, key.text() + " is " + text));
+    deprecation(key.text()).ifPresent(text -> found.add(key, key.text() + " is " + text));
   }
 
   private static void selector(LabelSelectorField selector, Findings found) {

@@ -32,7 +32,8 @@ public final class Values {
       case NUMBER -> isInteger(value, schema) ? (Object) value.longValue() : value.doubleValue();
       case ARRAY -> {
         var items = new ArrayList<Object>();
-        value.forEach(item -> items.add(of(item, JSONSchemaProps.of(schema.items()))));
+        var itemSchema = JSONSchemaProps.of(schema.items());
+        value.forEach(item -> items.add(of(item, itemSchema)));
         yield switch (schema.xKubernetesListType().orElse("")) {
           case "set" -> new Unordered(items, List.of());
           case "map" -> new Unordered(items, schema.xKubernetesListMapKeys().stream()

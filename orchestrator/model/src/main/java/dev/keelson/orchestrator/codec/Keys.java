@@ -5,8 +5,8 @@ import dev.keelson.orchestrator.codec.error.Unreadable;
 import java.nio.charset.StandardCharsets;
 
 /** Applies the JSON parser's limit on key length to other formats, because objects are stored as JSON. */
-final class Keys {
-  private static final int BYTES_MAX = StreamReadConstraints.DEFAULT_MAX_NAME_LEN;
+public final class Keys {
+  public static final int BYTES_MAX = StreamReadConstraints.DEFAULT_MAX_NAME_LEN;
   private static final int UTF8_BYTES_PER_CHAR_MAX = 3;
 
   private Keys() {}

@@ -2,9 +2,18 @@ package dev.keelson.orchestrator.value;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 /** Checks labels: qualified names and their values (apimachinery's api/validate/content). */
 public final class Labels {
+  /** The deprecated beta labels of nodes, each with the label that has replaced it. */
+  public static final Map<String, String> SUCCESSORS = Map.of(
+      "beta.kubernetes.io/arch", "kubernetes.io/arch",
+      "beta.kubernetes.io/os", "kubernetes.io/os",
+      "beta.kubernetes.io/instance-type", "node.kubernetes.io/instance-type",
+      "failure-domain.beta.kubernetes.io/region", "topology.kubernetes.io/region",
+      "failure-domain.beta.kubernetes.io/zone", "topology.kubernetes.io/zone");
+
   private static final int NAME_CHARACTERS_MAX = 63;
   private static final int VALUE_CHARACTERS_MAX = 63;
   private static final String NAME = "([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9]";

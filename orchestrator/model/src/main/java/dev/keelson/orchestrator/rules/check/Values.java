@@ -23,9 +23,9 @@ public final class Values {
     }
   }
 
-  /** Whether an optional map has appeared, even an empty one. Few rules count that as a change. */
-  public static boolean added(FieldValue map, FieldValue old) {
-    return !map.legacyRules() && map.node().isObject() && !old.present();
+  /** Whether the keys differ, or an optional map has appeared, even an empty one. Few rules count that as a change. */
+  public static boolean keysChanged(FieldValue map, FieldValue old) {
+    return !map.keys().equals(old.keys()) || (!map.legacyRules() && map.node().isObject() && !old.present());
   }
 
   /** Compares each field with that of the old struct. */

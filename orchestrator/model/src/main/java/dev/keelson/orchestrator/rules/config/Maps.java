@@ -125,7 +125,7 @@ final class Maps {
     }
     for (var field : fields) {
       var before = field.in(old);
-      if (!field.sameAs(before) || !field.keys().equals(before.keys()) || Values.added(field, before)) {
+      if (!field.sameAs(before) || Values.keysChanged(field, before)) {
         field.forbidden(FROZEN);
       }
     }

@@ -9,6 +9,7 @@ import dev.keelson.orchestrator.rules.fields.core.v1.ServiceSpecField;
 import dev.keelson.orchestrator.value.IpSyntax;
 import java.util.List;
 import java.util.Set;
+import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 
 /** Validates the cluster IPs and IP families of a Service. */
@@ -38,9 +39,10 @@ final class ClusterIps {
     Values.unique(families);
     Values.supportedIfPresent(spec.ipFamilyPolicy(), FAMILY_POLICIES);
     var list = addresses.blank() && !first.blank() ? List.of(first) : addresses.items();
+    IntPredicate repeatsNone = index -> wasHeadless && index > 0 && list.get(index).is("None");
     for (int i = 0; i < list.size(); i++) {
       var address = list.get(i);
-      if (wasHeadless && i > 0 && address.is("None")) {
+      if (repeatsNone.test(i)) {
         continue; // refused as a whole; Kubernetes does not check the syntax of a value that the old Service has
       }
       if (!address.is("None") || i > 0) {
@@ -49,8 +51,7 @@ final class ClusterIps {
         addresses.invalid("'None' must be the first and only value");
       }
     }
-    if (IntStream.range(0, list.size()).allMatch(i ->
-        IpSyntax.parse(list.get(i).text()).isPresent() || (wasHeadless && i > 0 && list.get(i).is("None")))) {
+    if (IntStream.range(0, list.size()).allMatch(repeatsNone.or(i -> IpSyntax.parse(list.get(i).text()).isPresent()))) {
       family(addresses, families);
     }
     if (addresses.size() > 2) {

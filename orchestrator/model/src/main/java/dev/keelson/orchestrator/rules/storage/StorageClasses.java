@@ -85,8 +85,7 @@ final class StorageClasses {
 
   static void forbidUpdates(FieldValue old, FieldValue... fields) {
     for (var field : fields) {
-      if (!SemanticEquality.same(field.node(), field.in(old).node()) || !field.keys().equals(field.in(old).keys())
-          || Values.added(field, field.in(old))) {
+      if (!SemanticEquality.same(field.node(), field.in(old).node()) || Values.keysChanged(field, field.in(old))) {
         field.forbidden("updates to " + field.fieldName() + " are forbidden.");
       }
     }

@@ -4,18 +4,11 @@ import dev.keelson.orchestrator.rules.check.Values;
 import dev.keelson.orchestrator.rules.fields.core.v1.PersistentVolumeField;
 import dev.keelson.orchestrator.types.core.v1.NodeSelectorRequirement;
 import dev.keelson.orchestrator.types.core.v1.VolumeNodeAffinity;
+import dev.keelson.orchestrator.value.Labels;
 import java.util.List;
-import java.util.Map;
 
 /** Validates updates of a volume's node affinity, in which only a beta label may change, to its successor. */
 final class VolumeAffinity {
-  private static final Map<String, String> SUCCESSORS = Map.of(
-      "beta.kubernetes.io/arch", "kubernetes.io/arch",
-      "beta.kubernetes.io/os", "kubernetes.io/os",
-      "beta.kubernetes.io/instance-type", "node.kubernetes.io/instance-type",
-      "failure-domain.beta.kubernetes.io/region", "topology.kubernetes.io/region",
-      "failure-domain.beta.kubernetes.io/zone", "topology.kubernetes.io/zone");
-
   private VolumeAffinity() {}
 
   static void changed(PersistentVolumeField volume, PersistentVolumeField old) {
@@ -33,7 +26,7 @@ final class VolumeAffinity {
     var stored = requirements(copy);
     for (int i = 0; i < Math.min(stored.size(), wanted.size()); i++) {
       // As in Kubernetes, an empty key in place of another label is refused only as an invalid key.
-      if (wanted.get(i).key().equals(SUCCESSORS.getOrDefault(stored.get(i).key(), ""))) {
+      if (wanted.get(i).key().equals(Labels.SUCCESSORS.getOrDefault(stored.get(i).key(), ""))) {
         stored.get(i).setKey(wanted.get(i).key());
       }
     }

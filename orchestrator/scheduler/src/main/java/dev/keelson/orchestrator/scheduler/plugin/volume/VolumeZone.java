@@ -8,6 +8,7 @@ import dev.keelson.orchestrator.scheduler.snapshot.ClusterObjects.Claim;
 import dev.keelson.orchestrator.scheduler.snapshot.PodInfo;
 import dev.keelson.orchestrator.scheduler.snapshot.Snapshot;
 import dev.keelson.orchestrator.scheduler.snapshot.node.NodeFacts;
+import dev.keelson.orchestrator.value.Labels;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -48,7 +49,7 @@ public final class VolumeZone implements Filter {
 
   /** Old volumes have the beta labels, which nodes no longer get. */
   private static String label(NodeFacts node, String key) {
-    var current = key.replace("failure-domain.beta.kubernetes.io/", "topology.kubernetes.io/");
+    var current = Labels.SUCCESSORS.getOrDefault(key, key);
     return node.labels().getOrDefault(key, node.labels().getOrDefault(current, ""));
   }
 
