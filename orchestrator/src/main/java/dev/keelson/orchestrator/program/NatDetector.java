@@ -37,7 +37,6 @@ final class NatDetector {
   private static final Backoff BACKOFF = new Backoff(Duration.ofSeconds(1), Duration.ofMinutes(5));
   /** The timeout of a connection probe, long enough for two retransmissions. */
   private static final Duration PROBE = Duration.ofSeconds(4);
-  private static final int PORT_MAX = 65_535;
 
   private final ApiClient client;
   private final WorkQueue<String> queue = new WorkQueue<>(SystemTime.CLOCK, BACKOFF);
@@ -106,17 +105,16 @@ final class NatDetector {
    * needed: a proxy or a second interface also changes the source, and a firewall also blocks the port.
    */
   private Optional<InetAddress> router(Node node, List<InetAddress> sources) {
-    var own = NodeIps.internal(node);
-    int port = node.status().daemonEndpoints().kubeletEndpoint().port();
-    if (own.isEmpty() || !NodeIps.isRoutable(own.getFirst()) || port <= 0 || port > PORT_MAX || hasRoutedVxlan(node)) {
+    var agent = NodeIps.agent(node);
+    if (agent.isEmpty() || hasRoutedVxlan(node)) {
       return Optional.empty();
     }
-    var address = own.getFirst();
+    var address = agent.get().getAddress();
     var comparable = sources.stream()
         .filter(source -> NodeIps.isRoutable(source) && source.getAddress().length == address.getAddress().length)
         .toList();
-    return comparable.isEmpty() || comparable.contains(address) || accepts.test(address, port) ? Optional.empty()
-        : Optional.of(comparable.getLast());
+    return comparable.isEmpty() || comparable.contains(address) || accepts.test(address, agent.get().getPort())
+        ? Optional.empty() : Optional.of(comparable.getLast());
   }
 
   private static boolean hasRoutedVxlan(Node node) {

@@ -6,6 +6,7 @@ import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.client.Deletion;
 import dev.keelson.orchestrator.client.Patch;
 import dev.keelson.orchestrator.client.Selection;
+import dev.keelson.orchestrator.client.liveness.HeartbeatPace;
 import dev.keelson.orchestrator.object.ObjectKey;
 import dev.keelson.orchestrator.status.Reason;
 import dev.keelson.orchestrator.status.Refusal;
@@ -28,7 +29,7 @@ final class Drain {
   /** An agent renews its lease every ten seconds. The node controller takes much longer to notice that it is dead. */
   private static final Duration SILENCE_MAX = Duration.ofSeconds(15);
   /** A longer Lease is renewed less often, as in a large cluster. */
-  private static final int USUAL_LEASE_SECONDS = 40;
+  private static final int USUAL_LEASE_SECONDS = HeartbeatPace.SMALL.leaseSeconds();
 
   private final ApiClient client;
   private final String node;

@@ -27,7 +27,6 @@ final class Tunnel {
 
   /** Linux' default, which is older than IANA's port. */
   static final int PORT = 8472;
-  static final String SOURCE = NodeIps.VXLAN_SOURCE;
 
   /** Of a hop, where the digest of the node's address begins. */
   private static final int DIGEST_FROM = 11;
@@ -36,7 +35,7 @@ final class Tunnel {
 
   /** The addresses to which routers translate that of the node, according to its annotation. */
   static List<String> translatedSources(Node node) {
-    return Stream.of(node.annotation(SOURCE).split(",", -1))
+    return Stream.of(node.annotation(NodeIps.VXLAN_SOURCE).split(",", -1))
         .flatMap(text -> IpSyntax.parse(text.strip()).stream()).map(IpSyntax::text).toList();
   }
 

@@ -13,6 +13,7 @@ import dev.keelson.agent.sample.MemoryApi;
 import dev.keelson.agent.sample.SampleReporter;
 import dev.keelson.orchestrator.client.Selection;
 import dev.keelson.orchestrator.client.informer.TypedInformer;
+import dev.keelson.orchestrator.object.NodeIps;
 import dev.keelson.orchestrator.types.core.v1.Node;
 import dev.keelson.orchestrator.types.core.v1.Pod;
 import java.net.ServerSocket;
@@ -163,7 +164,7 @@ class PodNetworkTest {
       assertEquals("silence", Answerer.askInVain(network.pod(1, 2), "10.244.2.2", 8080));
 
       var annotated = node(1, "10.99.1.2");
-      annotated.withObject("/metadata/annotations").put(Tunnel.SOURCE, "no address, 10.99.1.9");
+      annotated.withObject("/metadata/annotations").put(NodeIps.VXLAN_SOURCE, "no address, 10.99.1.9");
       api.put(NODES, annotated);
       Answerer.awaitAnswer("pod to 10.244.1.2", network.pod(1, 2), "10.244.2.2", 8080);
       var rules = first.run("nft", "list", "chain", "ip", Masquerade.TABLE, "tunnel-from-pods");

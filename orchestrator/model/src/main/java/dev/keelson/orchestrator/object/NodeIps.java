@@ -3,6 +3,7 @@ package dev.keelson.orchestrator.object;
 import dev.keelson.orchestrator.types.core.v1.Node;
 import dev.keelson.orchestrator.value.IpSyntax;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Optional;
 
@@ -14,6 +15,8 @@ public final class NodeIps {
   /** Users set this one if a router translates the source address of a node that the others can still reach. */
   public static final String VXLAN_SOURCE = "keelson.dev/vxlan-source";
 
+  private static final int PORT_MAX = 65_535;
+
   private NodeIps() {}
 
   public static List<InetAddress> internal(Node node) {
@@ -22,6 +25,13 @@ public final class NodeIps {
 
   public static List<InetAddress> external(Node node) {
     return ofType(node, "ExternalIP").stream().filter(NodeIps::isRoutable).toList();
+  }
+
+  /** Returns the node's first internal address with the port of its agent, if another machine may connect to that. */
+  public static Optional<InetSocketAddress> agent(Node node) {
+    int port = node.status().daemonEndpoints().kubeletEndpoint().port();
+    return internal(node).stream().findFirst().filter(ip -> isRoutable(ip) && port > 0 && port <= PORT_MAX)
+        .map(ip -> new InetSocketAddress(ip, port));
   }
 
   /** The public address of the router that hides the node from the servers, if there is one. */

@@ -29,20 +29,13 @@ public final class Machines {
   /** The default user of the servers' client certificate for agents. */
   public static final String SERVER_USER = "kube-apiserver-kubelet-client";
 
-  private static final int PORT_MAX = 65_535;
-
   private Machines() {}
 
   /** The address of the node's agent; empty if the node does not take part. Behind NAT, it may be another machine's. */
   public static Optional<InetSocketAddress> endpoint(Node node) {
     var version = node.annotation(ANNOTATION);
-    int port = node.status().daemonEndpoints().kubeletEndpoint().port();
-    if (version.isEmpty() || !version.equals(node.status().nodeInfo().kubeletVersion())
-        || port <= 0 || port > PORT_MAX || NodeIps.isBehindNat(node)) {
-      return Optional.empty();
-    }
-    return NodeIps.internal(node).stream().findFirst().filter(NodeIps::isRoutable)
-        .map(ip -> new InetSocketAddress(ip, port));
+    boolean takesPart = !version.isEmpty() && version.equals(node.status().nodeInfo().kubeletVersion());
+    return takesPart && !NodeIps.isBehindNat(node) ? NodeIps.agent(node) : Optional.empty();
   }
 
   /** Whether the URL's host is the name or an address of the node. */
