@@ -1,15 +1,13 @@
 package dev.keelson.agent.volume.local;
 
 import dev.keelson.agent.volume.home.Homes;
-import dev.keelson.orchestrator.types.core.v1.NodeSelectorOperator;
-import dev.keelson.orchestrator.types.core.v1.NodeSelectorRequirement;
-import dev.keelson.orchestrator.types.core.v1.NodeSelectorTerm;
 import dev.keelson.orchestrator.types.core.v1.PersistentVolume;
 import dev.keelson.orchestrator.types.core.v1.PersistentVolumeClaim;
 import dev.keelson.orchestrator.types.core.v1.PersistentVolumeMode;
 import dev.keelson.orchestrator.types.core.v1.PersistentVolumeReclaimPolicy;
 import dev.keelson.orchestrator.types.storage.v1.StorageClass;
 import dev.keelson.orchestrator.types.storage.v1.VolumeBindingMode;
+import dev.keelson.orchestrator.volume.PersistentVolumes;
 import dev.keelson.orchestrator.volume.VolumeAnnotations;
 import dev.keelson.orchestrator.volume.VolumeClaims;
 import dev.keelson.orchestrator.volume.data.LocalStorage;
@@ -25,7 +23,6 @@ final class LocalVolume {
   static final String CLASS = "local";
 
   private static final String IS_DEFAULT = "storageclass.kubernetes.io/is-default-class";
-  private static final String HOST_NAME = "kubernetes.io/hostname";
 
   private LocalVolume() {}
 
@@ -100,10 +97,7 @@ final class LocalVolume {
         .setPersistentVolumeReclaimPolicyText(reclaim).setVolumeMode(PersistentVolumeMode.FILESYSTEM)
         .setAccessModes(claim.spec().accessModes());
     spec.editCapacity().texts().put("storage", claim.spec().resources().requests().texts().getOrZero("storage"));
-    spec.editLocal().setPath(Homes.data(home, sized).toString());
-    var here = NodeSelectorTerm.empty().setMatchExpressions(List.of(NodeSelectorRequirement.empty()
-        .setKey(HOST_NAME).setOperator(NodeSelectorOperator.IN).setValues(List.of(node))));
-    spec.editNodeAffinity().editRequired().editNodeSelectorTerms().add(here);
+    PersistentVolumes.locate(volume, node, Homes.data(home, sized).toString());
     spec.editClaimRef().setApiVersion("v1").setKind("PersistentVolumeClaim")
         .setNamespace(claim.namespace()).setName(claim.name()).setUid(claim.uid());
     return volume;

@@ -1,12 +1,16 @@
 package dev.keelson.orchestrator.volume;
 
 import dev.keelson.orchestrator.object.ObjectKey;
+import dev.keelson.orchestrator.types.core.v1.NodeSelectorOperator;
+import dev.keelson.orchestrator.types.core.v1.NodeSelectorRequirement;
+import dev.keelson.orchestrator.types.core.v1.NodeSelectorTerm;
 import dev.keelson.orchestrator.types.core.v1.PersistentVolume;
 import dev.keelson.orchestrator.types.core.v1.PersistentVolumeClaim;
 import dev.keelson.orchestrator.types.core.v1.PersistentVolumeMode;
 import dev.keelson.orchestrator.types.core.v1.PersistentVolumePhase;
 import dev.keelson.orchestrator.types.core.v1.PersistentVolumeReclaimPolicy;
 import dev.keelson.orchestrator.value.Quantity;
+import java.util.List;
 import java.util.Optional;
 
 /** What a PersistentVolume offers, and whether it fits a claim. */
@@ -35,6 +39,15 @@ public final class PersistentVolumes {
     return !own ? Optional.empty() : volume.spec().nodeAffinity().required().nodeSelectorTerms().stream().findFirst()
         .flatMap(term -> term.matchExpressions().stream().findFirst())
         .flatMap(expression -> expression.values().stream().findFirst()).filter(node -> !node.isEmpty());
+  }
+
+  /** Edits the volume so that it refers to a directory of a node, and returns it. */
+  public static PersistentVolume locate(PersistentVolume volume, String node, String path) {
+    var term = NodeSelectorTerm.empty().setMatchExpressions(List.of(NodeSelectorRequirement.empty()
+        .setKey("kubernetes.io/hostname").setOperator(NodeSelectorOperator.IN).setValues(List.of(node))));
+    volume.editSpec().editLocal().setPath(path);
+    volume.editSpec().editNodeAffinity().editRequired().setNodeSelectorTerms(List.of(term));
+    return volume;
   }
 
   /** The claim that the volume is or was bound to. */

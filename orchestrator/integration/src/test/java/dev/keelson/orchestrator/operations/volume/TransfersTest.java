@@ -302,10 +302,10 @@ final class TransfersTest {
     assertThrows(Refusal.class, () -> nodes.state("data").commit("/b"));
     driveTo(Phase.STOPPING, "data");
     var state = nodes.state("data");
-    assertThrows(Refusal.class, () -> state.write(volume -> TransferState.locate(volume.copy(), "a", "/b")));
-    assertThrows(Refusal.class, () -> state.write(volume -> TransferState.locate(volume.copy(), "b", "/a")));
+    assertThrows(Refusal.class, () -> state.write(volume -> PersistentVolumes.locate(volume.copy(), "a", "/b")));
+    assertThrows(Refusal.class, () -> state.write(volume -> PersistentVolumes.locate(volume.copy(), "b", "/a")));
     assertThrows(Refusal.class, () -> state.write(
-        volume -> TransferState.locate(state.transfer().in(Phase.COMMITTED).annotate(volume), "c", "/b")));
+        volume -> PersistentVolumes.locate(state.transfer().in(Phase.COMMITTED).annotate(volume), "c", "/b")));
   }
 
   @Test

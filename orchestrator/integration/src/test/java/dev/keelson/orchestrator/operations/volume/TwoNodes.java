@@ -19,6 +19,7 @@ import dev.keelson.orchestrator.types.core.v1.Pod;
 import dev.keelson.orchestrator.types.core.v1.Volume;
 import dev.keelson.orchestrator.user.User;
 import dev.keelson.orchestrator.value.RecordJson;
+import dev.keelson.orchestrator.volume.PersistentVolumes;
 import dev.keelson.orchestrator.volume.data.BackupRecord;
 import dev.keelson.orchestrator.volume.data.Copy;
 import dev.keelson.orchestrator.volume.data.Inventory;
@@ -120,7 +121,7 @@ final class TwoNodes implements Transport {
   }
 
   void createClaim(String name, String volume, String node) {
-    admin.create(PersistentVolume.TYPE, "", TransferState.locate(PersistentVolume.of(Yaml.object("""
+    admin.create(PersistentVolume.TYPE, "", PersistentVolumes.locate(PersistentVolume.of(Yaml.object("""
         metadata: {name: %s, annotations: {pv.kubernetes.io/provisioned-by: local.keelson.dev}}
         spec:
           capacity: {storage: 1Mi}

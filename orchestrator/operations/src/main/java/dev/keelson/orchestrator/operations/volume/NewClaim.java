@@ -7,6 +7,7 @@ import dev.keelson.orchestrator.types.core.v1.PersistentVolume;
 import dev.keelson.orchestrator.types.core.v1.PersistentVolumeClaim;
 import dev.keelson.orchestrator.types.storage.v1.StorageClass;
 import dev.keelson.orchestrator.value.Quantity;
+import dev.keelson.orchestrator.volume.PersistentVolumes;
 import dev.keelson.orchestrator.volume.VolumeAnnotations;
 import dev.keelson.orchestrator.volume.data.BackupRecord;
 import dev.keelson.orchestrator.volume.data.LocalStorage;
@@ -40,7 +41,7 @@ final class NewClaim {
     spec.editClaimRef().setApiVersion("v1").setKind("PersistentVolumeClaim")
         .setNamespace(claim.namespace()).setName(claim.name());
     // Only the agent knows the real path, which the commit sets.
-    return TransferState.locate(transfer.annotate(volume), transfer.target(), "/nonexistent/" + volume.name());
+    return PersistentVolumes.locate(transfer.annotate(volume), transfer.target(), "/nonexistent/" + volume.name());
   }
 
   static Outcome ensure(TransferState state, Map<String, String> labels) {

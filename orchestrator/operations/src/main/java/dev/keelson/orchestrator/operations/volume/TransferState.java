@@ -2,14 +2,10 @@ package dev.keelson.orchestrator.operations.volume;
 
 import dev.keelson.orchestrator.client.ApiClient;
 import dev.keelson.orchestrator.object.ObjectKey;
-import dev.keelson.orchestrator.types.core.v1.NodeSelectorOperator;
-import dev.keelson.orchestrator.types.core.v1.NodeSelectorRequirement;
-import dev.keelson.orchestrator.types.core.v1.NodeSelectorTerm;
 import dev.keelson.orchestrator.types.core.v1.PersistentVolume;
 import dev.keelson.orchestrator.volume.PersistentVolumes;
 import dev.keelson.orchestrator.volume.data.Transfer;
 import dev.keelson.orchestrator.volume.data.Transfer.Phase;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -19,15 +15,6 @@ record TransferState(ApiClient client, PersistentVolume volume, Transfer transfe
   static Optional<TransferState> read(ApiClient client, String name) {
     return client.find(PersistentVolume.TYPE, ObjectKey.of(name))
         .flatMap(volume -> Transfer.of(volume).map(transfer -> new TransferState(client, volume, transfer)));
-  }
-
-  /** Edits the volume so that it refers to a directory of a node. */
-  static PersistentVolume locate(PersistentVolume volume, String node, String path) {
-    var term = NodeSelectorTerm.empty().setMatchExpressions(List.of(NodeSelectorRequirement.empty()
-        .setKey("kubernetes.io/hostname").setOperator(NodeSelectorOperator.IN).setValues(List.of(node))));
-    volume.editSpec().editNodeAffinity().editRequired().setNodeSelectorTerms(List.of(term));
-    volume.editSpec().editLocal().setPath(path);
-    return volume;
   }
 
   ObjectKey claim() {
@@ -54,7 +41,7 @@ record TransferState(ApiClient client, PersistentVolume volume, Transfer transfe
 
   /** The commit point: one update changes the phase and makes the volume refer to the new copy. */
   void commit(String path) {
-    write(stored -> locate(transfer.in(Phase.COMMITTED).annotate(stored), transfer.target(), path));
+    write(stored -> PersistentVolumes.locate(transfer.in(Phase.COMMITTED).annotate(stored), transfer.target(), path));
   }
 
   boolean write(UnaryOperator<PersistentVolume> change) {
