@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.object.ObjectKey;
+import dev.keelson.orchestrator.selector.LabelSelector;
 import dev.keelson.orchestrator.types.ApiObject;
 import dev.keelson.orchestrator.types.core.v1.Pod;
 import dev.keelson.orchestrator.types.meta.v1.OwnerReference;
@@ -85,22 +86,12 @@ final class IndexedObjects implements Indexer {
   }
 
   List<ObjectKey> keys() {
-    lock.lock();
-    try {
-      return List.copyOf(byKey.keySet());
-    } finally {
-      lock.unlock();
-    }
+    return locked(() -> List.copyOf(byKey.keySet()));
   }
 
   @Override
   public Optional<ObjectNode> get(ObjectKey key) {
-    lock.lock();
-    try {
-      return Optional.ofNullable(byKey.get(key)).map(Held::object);
-    } finally {
-      lock.unlock();
-    }
+    return locked(() -> Optional.ofNullable(byKey.get(key)).map(Held::object));
   }
 
   @Override
@@ -126,7 +117,8 @@ final class IndexedObjects implements Indexer {
     var candidates = locked(() -> objects(labels.entrySet().stream()
         .map(label -> byLabel.find(namespace, label.getKey(), label.getValue()))
         .min(Comparator.comparingInt(Set::size)).orElseThrow().stream()));
-    return candidates.stream().filter(object -> Labels.hasAll(object, labels)).toList();
+    var selector = LabelSelector.ofLabels(labels);
+    return candidates.stream().filter(object -> selector.matches(Labels.of(object))).toList();
   }
 
   @Override

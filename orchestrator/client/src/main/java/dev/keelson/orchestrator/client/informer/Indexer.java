@@ -2,6 +2,7 @@ package dev.keelson.orchestrator.client.informer;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.object.ObjectKey;
+import dev.keelson.orchestrator.selector.LabelSelector;
 import dev.keelson.orchestrator.types.ApiObject;
 import dev.keelson.orchestrator.types.core.v1.Pod;
 import java.util.List;
@@ -26,7 +27,8 @@ public interface Indexer {
 
   /** Returns the objects of a namespace that have all these labels. */
   default List<ObjectNode> labelled(String namespace, Map<String, String> labels) {
-    return inNamespace(namespace).stream().filter(object -> Labels.hasAll(object, labels)).toList();
+    var selector = LabelSelector.ofLabels(labels);
+    return inNamespace(namespace).stream().filter(object -> selector.matches(Labels.of(object))).toList();
   }
 
   /** Returns the Services of a namespace whose selector is not empty and matches these labels. */

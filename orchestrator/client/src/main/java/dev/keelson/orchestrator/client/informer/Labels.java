@@ -1,6 +1,7 @@
 package dev.keelson.orchestrator.client.informer;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.keelson.orchestrator.selector.LabelSelector;
 import dev.keelson.orchestrator.types.ApiObject;
 import dev.keelson.orchestrator.types.core.v1.Service;
 import java.util.Map;
@@ -17,21 +18,8 @@ final class Labels {
     return Service.of(service).spec().selector();
   }
 
-  static boolean hasAll(ObjectNode object, Map<String, String> wanted) {
-    return contains(of(object), wanted);
-  }
-
   static boolean selects(ObjectNode service, Map<String, String> labels) {
     var selector = selector(service);
-    return !selector.isEmpty() && contains(labels, selector);
-  }
-
-  private static boolean contains(Map<String, String> labels, Map<String, String> wanted) {
-    for (var label : wanted.entrySet()) {
-      if (!label.getValue().equals(labels.get(label.getKey()))) {
-        return false;
-      }
-    }
-    return true;
+    return !selector.isEmpty() && LabelSelector.ofLabels(selector).matches(labels);
   }
 }
