@@ -39,8 +39,7 @@ public record ObjectArgument(String kind, String name) {
   }
 
   /** Returns the query string that selects the object. The namespace is ignored for a cluster-scoped resource. */
-  public String query(ApiClient client, String namespace) {
-    var served = resource(client);
+  public String query(ServedResource served, String namespace) {
     return query(served.type().group(), served.type().plural(), served.namespaced() ? namespace : "");
   }
 

@@ -41,7 +41,7 @@ record WhyReport(String subject, ObjectNode document) {
     var served = object.resource(client);
     var subject = served.type().kind() + " " + object.name() + (served.namespaced() ? " in " + namespace : "");
     try {
-      return new WhyReport(subject, findings(client, object.query(client, namespace)));
+      return new WhyReport(subject, findings(client, object.query(served, namespace)));
     } catch (Refusal refusal) {
       if (refusal.code() == 404) {
         throw new UserError(refusal.text() + (served.namespaced() ? " in namespace " + GoQuote.quote(namespace) : "")
