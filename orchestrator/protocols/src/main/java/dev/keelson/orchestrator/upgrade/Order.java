@@ -18,9 +18,9 @@ public record Order(
   /** Where an agent reads its order. */
   public static final String PATH = "/keelson/v1/upgrade-order";
 
-  /** Returns the space for the package, two unpacked copies of it, and the saved version. */
-  public static long spaceNeeded(long packageBytes) {
-    return 6 * packageBytes;
+  /** Returns the MiB that a machine lacks for the package, two unpacked copies of it, and the saved version. */
+  public static long missingMebibytes(long packageBytes, long freeBytes) {
+    return Math.ceilDiv(Math.max(0, 6 * packageBytes - freeBytes), 1 << 20);
   }
 
   public static Order of(JsonNode json) {

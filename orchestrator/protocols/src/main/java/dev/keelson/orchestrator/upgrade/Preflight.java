@@ -27,8 +27,8 @@ final class Preflight {
     if (PackageVersions.compare(order.version(), facts.version()) < 0) {
       return Optional.of("version " + order.version() + " is older than the installed " + facts.version());
     }
-    long missing = Order.spaceNeeded(order.size()) - facts.freeBytes();
-    return missing <= 0 ? Optional.empty() : Optional.of("the upgrade needs another " + Math.ceilDiv(missing, 1 << 20)
+    long missing = Order.missingMebibytes(order.size(), facts.freeBytes());
+    return missing == 0 ? Optional.empty() : Optional.of("the upgrade needs another " + missing
         + " MiB of disk space in /var/lib and " + facts.installed().prefix());
   }
 }

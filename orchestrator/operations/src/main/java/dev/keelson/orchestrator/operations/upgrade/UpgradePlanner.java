@@ -90,10 +90,9 @@ record UpgradePlanner(List<MemberHealth> members, List<Observation> machines, Op
     if (order > 0) {
       var offered = goal.packages().stream().filter(each -> each.fits(facts)).findFirst().orElseThrow(
           () -> new UserError(NextStep.noPackage(name, facts) + ": add one of that architecture and kind"));
-      long missing = Order.spaceNeeded(offered.file().size()) - facts.freeBytes();
+      long missing = Order.missingMebibytes(offered.file().size(), facts.freeBytes());
       if (missing > 0) {
-        throw new UserError(name + " has too little disk space for the upgrade: free " + Math.ceilDiv(missing, 1 << 20)
-            + " MiB there");
+        throw new UserError(name + " has too little disk space for the upgrade: free " + missing + " MiB there");
       }
     }
   }
