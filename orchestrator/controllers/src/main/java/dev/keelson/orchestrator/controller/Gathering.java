@@ -1,11 +1,15 @@
 package dev.keelson.orchestrator.controller;
 
 import dev.keelson.orchestrator.object.ObjectKey;
+import dev.keelson.orchestrator.types.ApiObject;
+import dev.keelson.orchestrator.types.ObjectType;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.HashSet;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Delays a controller's reports while many of its objects change at once. Replacing a pod changes it six times within a
@@ -25,6 +29,12 @@ public final class Gathering {
 
   public Gathering(InstantSource clock) {
     this.clock = clock;
+  }
+
+  /** Like {@link Sources#on}, but gathers the keys. It asks for those of both versions before it wakes any. */
+  public <T extends ApiObject> void on(Sources sources, ObjectType<T> type, Function<T, Stream<ObjectKey>> keysOf) {
+    sources.on(type, (before, after) -> Stream.concat(before.stream(), after.stream()).flatMap(keysOf)
+        .distinct().toList().forEach(key -> wake(sources, key)));
   }
 
   /** Notes a change, and wakes its key: at once, unless many change. */

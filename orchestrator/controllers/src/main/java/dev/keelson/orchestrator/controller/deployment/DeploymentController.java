@@ -20,7 +20,6 @@ import dev.keelson.orchestrator.types.core.v1.Pod;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The controller of Deployments. */
@@ -62,9 +61,7 @@ public final class DeploymentController implements Controller {
         sources.wake(key);
       }
     });
-    // Both versions are noted before a key is woken.
-    sources.on(ReplicaSet.TYPE, (before, after) -> Stream.of(before, after).flatMap(Optional::stream)
-        .flatMap(this::ownersOf).distinct().toList().forEach(key -> gathering.wake(sources, key)));
+    gathering.on(sources, ReplicaSet.TYPE, this::ownersOf);
     sources.on(Pod.TYPE, this::recreatedBy);
   }
 

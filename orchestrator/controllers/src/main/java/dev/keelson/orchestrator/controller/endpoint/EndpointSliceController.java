@@ -64,9 +64,8 @@ public final class EndpointSliceController implements Controller {
       sources.wake(key);
     });
     sources.on(Pod.TYPE, new PodListener(sources, services, gathering, true));
-    sources.on(EndpointSlice.TYPE, (before, after) -> Stream.of(before, after).flatMap(Optional::stream)
-        .filter(slices::isManaged).map(slice -> new ObjectKey(slice.namespace(), SliceWriter.serviceName(slice)))
-        .forEach(key -> gathering.wake(sources, key)));
+    gathering.on(sources, EndpointSlice.TYPE, slice -> slices.isManaged(slice)
+        ? Stream.of(new ObjectKey(slice.namespace(), SliceWriter.serviceName(slice))) : Stream.empty());
     sources.on(Node.TYPE, (before, after) -> {
       if (!before.map(SliceEndpoints::zone).equals(after.map(SliceEndpoints::zone))) {
         Stream.of(before, after).flatMap(Optional::stream).flatMap(this::servicesOn).distinct()

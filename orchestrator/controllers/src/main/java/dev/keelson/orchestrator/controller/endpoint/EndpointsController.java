@@ -14,7 +14,6 @@ import dev.keelson.orchestrator.status.Refusal;
 import dev.keelson.orchestrator.types.core.v1.Endpoints;
 import dev.keelson.orchestrator.types.core.v1.Pod;
 import dev.keelson.orchestrator.types.core.v1.Service;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Maintains the Endpoints of services with a selector. */
@@ -47,9 +46,8 @@ public final class EndpointsController implements Controller {
     sources.onEach(Service.TYPE);
     // Endpoints without a service belong to somebody else, unless their service was deleted while this controller was
     // not running.
-    sources.on(Endpoints.TYPE, (before, after) -> Stream.of(before, after).flatMap(Optional::stream)
-        .filter(object -> services.get(ObjectKey.of(object)).isPresent() || TriggerTime.isOn(object))
-        .forEach(object -> gathering.wake(sources, ObjectKey.of(object))));
+    gathering.on(sources, Endpoints.TYPE, object -> Stream.of(ObjectKey.of(object))
+        .filter(key -> services.get(key).isPresent() || TriggerTime.isOn(object)));
     sources.on(Pod.TYPE, new PodListener(sources, services, gathering, false));
   }
 
