@@ -18,12 +18,12 @@ public final class Dispatcher {
   private static final long TICK_NANOS = Duration.ofMillis(100).toNanos();
 
   private final int serverSeats;
-  private final Time time;
+  private final FlowClock time;
   private final Map<String, Level> levels = new LinkedHashMap<>();
   private final Level catchAll = new Level(Flow.CATCH_ALL, LevelSpec.CATCH_ALL);
   private boolean ticking;
 
-  public Dispatcher(int serverSeats, Time time) {
+  public Dispatcher(int serverSeats, FlowClock time) {
     this.serverSeats = serverSeats;
     this.time = time;
     levels.put(Flow.EXEMPT, new Level(Flow.EXEMPT, LevelSpec.EXEMPT));

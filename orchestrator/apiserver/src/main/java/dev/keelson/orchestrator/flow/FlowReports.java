@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Provides the metrics and debug pages of flow control, with kube-apiserver's names. Thread-safe. */
-public record FlowReports(Dispatcher dispatcher, Pacer pacer, Time time) {
+public record FlowReports(Dispatcher dispatcher, Pacer pacer, FlowClock time) {
   private static final String METRIC = "apiserver_flowcontrol_";
   private static final String PAGE = "/debug/api_priority_and_fairness/";
 

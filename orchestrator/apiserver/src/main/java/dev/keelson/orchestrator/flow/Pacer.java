@@ -46,7 +46,7 @@ public final class Pacer {
   /** Beyond this, the client that has been silent longest is forgotten. */
   private static final int CLIENTS_MAX = 4_096;
 
-  private final Time time;
+  private final FlowClock time;
   private final int lanes;
   private final SequencedMap<Client, Account> accounts = new LinkedHashMap<>(16, 0.75f, true);
   private long lastQuietRequest = -ACTIVE_NANOS;
@@ -76,7 +76,7 @@ public final class Pacer {
     }
   }
 
-  public Pacer(int processors, Time time) {
+  public Pacer(int processors, FlowClock time) {
     this.time = time;
     this.lanes = LANES_PER_READ * Math.max(1, processors / 2);
   }

@@ -6,7 +6,7 @@ import dev.keelson.base.worker.Workers;
 import java.time.Duration;
 
 /** A timer on the system's clock. The worker "flow-control" runs the tasks, and starts with the first one. */
-public final class TimerThread implements Time, AutoCloseable {
+public final class TimerThread implements FlowClock, AutoCloseable {
   private final long origin = SystemTime.CLOCK.monotonicNanos();
   private final Worker worker = Workers.SYSTEM.named("flow-control").onPlatformThread().build();
 

@@ -8,7 +8,7 @@ import java.util.Set;
  * A request as flow control sees it.
  *
  * @param bytes the estimated size of a list, or of the initial events of a watch; otherwise 0
- * @param deadline the {@link Time#nanos} at which it stops waiting
+ * @param deadline the {@link FlowClock#nanos} at which it stops waiting
  */
 public record Work(Flow flow, User user, RequestInfo info, long bytes, long deadline) {
   private static final Set<String> HEALTH_PATHS = Set.of("/healthz", "/livez", "/readyz");

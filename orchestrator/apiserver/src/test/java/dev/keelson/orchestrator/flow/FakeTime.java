@@ -5,7 +5,7 @@ import java.util.Comparator;
 import java.util.PriorityQueue;
 
 /** A clock that moves when the test says so, and runs the tasks that become due. */
-final class FakeTime implements Time {
+final class FakeTime implements FlowClock {
   private final PriorityQueue<Task> tasks = new PriorityQueue<>(Comparator.comparingLong(Task::due));
   private long now;
 

@@ -29,7 +29,7 @@ final class TrackedFile {
   private final String path;
   private final Finding finding;
   private final Instant since;
-  private @Nullable FileSync sync;
+  private @Nullable ManifestSync sync;
   private FileState state;
   /** Set while the steps of a pass succeed. */
   private boolean proceeds;
@@ -82,13 +82,13 @@ final class TrackedFile {
     awaitsPruning = false;
     attempt(() -> {
       if (finding instanceof Present(var stamp)) {
-        sync = sync == null ? new FileSync(path, ManifestFile.read(stamp, pass.open())) : sync;
+        sync = sync == null ? new ManifestSync(path, ManifestFile.read(stamp, pass.open())) : sync;
         sync.claim(pass);
       } else if (finding == Absent.UNKNOWN) {
         state = new FileState(path, Phase.PENDING, "it is being changed, or cannot be read");
       } else {
         var copy = pass.copies().own(path);
-        pass.copies().write(copy.with(copy.modified(), FileSync.held(copy)));
+        pass.copies().write(copy.with(copy.modified(), ManifestSync.held(copy)));
         state = finding == Absent.SKIPPED
             ? new FileState(path, Phase.SKIPPED, "it has a .skip file, so it is neither applied nor pruned")
             : new FileState(path, Phase.PENDING, "it was removed");
@@ -111,7 +111,7 @@ final class TrackedFile {
       attempt(() -> {
         var problems = pruning.run(path);
         awaitsPruning = !problems.isEmpty();
-        state = problems.isEmpty() ? state : new FileState(path, Phase.FAILED, FileSync.first(problems));
+        state = problems.isEmpty() ? state : new FileState(path, Phase.FAILED, ManifestSync.first(problems));
       });
     }
   }

@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Applies one version of a file. In each pass, the worker "manifests" calls {@link #claim}, then {@link #apply}. */
-final class FileSync {
+final class ManifestSync {
   private final String path;
   private final ManifestFile file;
   /** The result of {@link #rivals} for each object at the time when it was applied. */
@@ -32,7 +32,7 @@ final class FileSync {
 
   private record Located(Entry entry, Location location) {}
 
-  FileSync(String path, ManifestFile file) {
+  ManifestSync(String path, ManifestFile file) {
     this.path = path;
     this.file = file;
   }

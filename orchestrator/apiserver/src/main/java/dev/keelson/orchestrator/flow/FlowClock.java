@@ -1,7 +1,7 @@
 package dev.keelson.orchestrator.flow;
 
 /** A monotonic clock with a timer. */
-public interface Time {
+public interface FlowClock {
   /** Returns the monotonic time, which is never negative. */
   long nanos();
 
