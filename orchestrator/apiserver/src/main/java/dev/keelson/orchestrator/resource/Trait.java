@@ -15,6 +15,8 @@ public enum Trait {
   HIDDEN,
   /** Objects expire an hour after they are written. */
   HOUR,
+  /** A generated name gets no suffix, which would spoil the address that is the name of an IPAddress. */
+  LITERAL,
   /** Served only if {@code --runtime-config} says so. */
   OPTIONAL,
   /** Deletion without a policy orphans the dependents. */

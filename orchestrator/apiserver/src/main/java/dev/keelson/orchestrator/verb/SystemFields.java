@@ -3,6 +3,7 @@ package dev.keelson.orchestrator.verb;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.base.Uuids;
 import dev.keelson.orchestrator.object.Metadata;
+import dev.keelson.orchestrator.resource.Trait;
 import dev.keelson.orchestrator.status.Refusals;
 import dev.keelson.orchestrator.types.ApiObject;
 import dev.keelson.orchestrator.value.Times;
@@ -38,8 +39,7 @@ public final class SystemFields {
       metadata.removeNamespace();
     }
     if (metadata.name().isEmpty() && !metadata.generateName().isEmpty()) {
-      // An IPAddress is named by its address, which a suffix would spoil.
-      boolean literal = write.resource().qualified().equals("ipaddresses.networking.k8s.io");
+      boolean literal = write.resource().has(Trait.LITERAL);
       metadata.setName(literal ? metadata.generateName() : name(metadata.generateName()));
     }
     identify(object);
