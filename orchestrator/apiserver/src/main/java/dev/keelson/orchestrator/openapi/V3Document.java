@@ -39,13 +39,7 @@ final class V3Document {
   }
 
   private ObjectNode path(PathEntry entry, List<String> patches) {
-    var path = NODES.objectNode();
-    entry.operations().forEach(operation -> path.set(operation.method(), operation(operation, patches)));
-    if (!entry.parameters().isEmpty()) {
-      var parameters = path.putArray("parameters");
-      entry.parameters().forEach(parameter -> parameters.add(parameter(parameter)));
-    }
-    return path;
+    return entry.json(operation -> operation(operation, patches), V3Document::parameter);
   }
 
   private ObjectNode operation(Operation operation, List<String> patches) {
