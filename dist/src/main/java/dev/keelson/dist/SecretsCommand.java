@@ -2,7 +2,6 @@ package dev.keelson.dist;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.keelson.base.UserError;
 import dev.keelson.base.time.SystemTime;
 import dev.keelson.localcluster.DirectoryOption;
 import dev.keelson.serving.flag.DurationConverter;
@@ -72,17 +71,9 @@ final class SecretsCommand implements Callable<Integer> {
   }
 
   private Servers connect() throws IOException {
-    return open(kubeconfig != null ? Target.Kubeconfigs.of(kubeconfig) : Target.find(MachineLayout.SYSTEM,
+    var target = kubeconfig != null ? Target.Kubeconfigs.of(kubeconfig) : Target.find(MachineLayout.SYSTEM,
         () -> new DirectoryOption().find().map(local -> new Target.Kubeconfigs(local.kubeconfigs(), List.of())),
-        System.getenv()));
-  }
-
-  private static Servers open(Target target) throws IOException {
-    return switch (target) {
-      case Target.Kubeconfigs cluster -> Servers.of(cluster.files(), List.of(), Servers.PATIENT);
-      case Target.Server server -> server.open(Servers.PATIENT);
-      case Target.Node _ -> open(Target.named(System.getenv()).orElseThrow(() -> new UserError("this machine is not a"
-          + " server, so it has no administrator's credentials; run the command on a server, or give --kubeconfig")));
-    };
+        System.getenv());
+    return target.connect("has no administrator's credentials");
   }
 }

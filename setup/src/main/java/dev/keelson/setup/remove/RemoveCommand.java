@@ -5,12 +5,10 @@ import dev.keelson.base.time.SystemTime;
 import dev.keelson.serving.flag.DurationConverter;
 import dev.keelson.setup.machine.MachineLayout;
 import dev.keelson.setup.machine.Terminal;
-import dev.keelson.setup.status.Servers;
 import dev.keelson.setup.status.Target;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -76,8 +74,9 @@ public final class RemoveCommand implements Callable<Integer> {
     if (moveTo != null && leavesVolumes) {
       throw new UserError("volumes are either moved or left: remove --move-volumes or --leave-volumes");
     }
-    try (var servers = open(kubeconfig != null
-        ? Target.Kubeconfigs.of(kubeconfig) : Target.find(MachineLayout.SYSTEM, Optional::empty, System.getenv()))) {
+    var target = kubeconfig != null
+        ? Target.Kubeconfigs.of(kubeconfig) : Target.find(MachineLayout.SYSTEM, Optional::empty, System.getenv());
+    try (var servers = target.connect("cannot remove machines")) {
       boolean found = new Removal(servers, SystemTime.CLOCK, System.out::println)
           .remove(name, timeout, force, this::volumeTarget);
       System.out.println(name + (found ? " is no longer part of the cluster." : " was already removed.")
@@ -96,15 +95,6 @@ public final class RemoveCommand implements Callable<Integer> {
       case "m", "move" -> Optional.of("");
       case "l", "leave" -> Optional.empty();
       default -> throw new UserError("nothing was changed; give --move-volumes or --leave-volumes");
-    };
-  }
-
-  private static Servers open(Target target) throws IOException {
-    return switch (target) {
-      case Target.Kubeconfigs cluster -> Servers.of(cluster.files(), List.of(), Servers.PATIENT);
-      case Target.Server server -> server.open(Servers.PATIENT);
-      case Target.Node _ -> open(Target.named(System.getenv()).orElseThrow(() -> new UserError("this machine is not a"
-          + " server, so it cannot remove machines; run the command on a server, or give --kubeconfig")));
     };
   }
 }

@@ -35,6 +35,20 @@ public sealed interface Target {
   /** This machine is only a node, and has no administrator's credentials. */
   record Node(Installation installation) implements Target {}
 
+  /**
+   * Connects as an administrator. On a machine that is only a node, it uses the variable KUBECONFIG.
+   *
+   * @param consequence completes the error "this machine is not a server, so it"
+   */
+  default Servers connect(String consequence) throws IOException {
+    return switch (this) {
+      case Kubeconfigs cluster -> Servers.of(cluster.files(), List.of(), Servers.PATIENT);
+      case Server server -> server.open(Servers.PATIENT);
+      case Node _ -> named(System.getenv()).orElseThrow(() -> new UserError("this machine is not a server, so it "
+          + consequence + "; run the command on a server, or give --kubeconfig")).connect(consequence);
+    };
+  }
+
   /** This machine's installation, or else the local cluster, or else the first file of KUBECONFIG. */
   static Target find(MachineLayout layout, Supplier<Optional<Kubeconfigs>> local, Map<String, String> environment)
       throws IOException {
