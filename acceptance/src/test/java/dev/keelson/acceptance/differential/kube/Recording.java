@@ -26,7 +26,7 @@ final class Recording {
     if (Files.exists(file)) {
       try (var in = new GZIPInputStream(Files.newInputStream(file))) {
         Json.MAPPER.readerFor(Line.class).<Line>readValues(in)
-            .forEachRemaining(line -> lines.put(line.episode() + line.digest(), line));
+            .forEachRemaining(line -> lines.put(key(line.episode(), line.digest()), line));
       }
     }
   }
@@ -39,11 +39,15 @@ final class Recording {
 
   /** Empty if the episode is not recorded, or had other requests then. */
   Optional<List<Answer>> answers(Episode episode) {
-    return Optional.ofNullable(lines.get(episode.id() + episode.digest())).map(Line::answers);
+    return Optional.ofNullable(lines.get(key(episode.id(), episode.digest()))).map(Line::answers);
   }
 
   void put(Episode episode, List<Answer> answers) {
-    lines.put(episode.id() + episode.digest(), new Line(episode.id(), episode.digest(), answers));
+    lines.put(key(episode.id(), episode.digest()), new Line(episode.id(), episode.digest(), answers));
+  }
+
+  private static String key(String episode, String digest) {
+    return episode + digest;
   }
 
   void clear() {

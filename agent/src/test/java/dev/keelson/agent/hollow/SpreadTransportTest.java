@@ -1,0 +1,38 @@
+package dev.keelson.agent.hollow;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.keelson.orchestrator.client.Transport;
+import java.io.InputStream;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+final class SpreadTransportTest {
+  private static final Transport.Request REQUEST = new Transport.Request("GET", "/api", "", new byte[0]);
+
+  private final SpreadTransport transport = new SpreadTransport(List.of(new Responding(200), new Responding(201)));
+
+  @Test
+  void requests_use_the_connections_in_turn() {
+    assertEquals(List.of(200, 201, 200), Stream.generate(() -> transport.send(REQUEST).status()).limit(3).toList());
+  }
+
+  @Test
+  void streams_use_the_first_connection() {
+    assertEquals(List.of(200, 200), Stream.generate(() -> transport.open(REQUEST).status()).limit(2).toList());
+  }
+
+  /** The status tells the connections apart. */
+  private record Responding(int status) implements Transport {
+    @Override
+    public Answer send(Request request) {
+      return new Answer(status, new byte[0]);
+    }
+
+    @Override
+    public Flow open(Request request) {
+      return new Flow(status, InputStream.nullInputStream());
+    }
+  }
+}
