@@ -20,8 +20,6 @@ final class FieldOwnership implements Ownership {
   private static final FieldSet SPEC = FieldSet.names("spec");
   private static final FieldSet STATUS = FieldSet.names("status");
   private static final FieldSet SPEC_AND_DELETION = SPEC.union(FieldSet.names("metadata", "deletionTimestamp"));
-  private static final Set<String> STATUS_WITHOUT_METADATA = Set.of("apiservices", "customresourcedefinitions",
-      "flowschemas", "prioritylevelconfigurations", "validatingadmissionpolicies", "volumeattachments");
 
   private final ManagedFields fields;
   private final Release release;
@@ -64,7 +62,7 @@ final class FieldOwnership implements Ownership {
     if (release.atLeast(Release.V1_33) && WritableMetadata.managesDiscarded(resource, subresource)) {
       return ignored;
     }
-    if (subresource.equals("status") && !resource.isCustom() && STATUS_WITHOUT_METADATA.contains(resource.plural())) {
+    if (WritableMetadata.isUnmanaged(resource, subresource)) {
       return ignored.union(FieldSet.names("metadata"));
     }
     if (resource.qualified().equals("certificatesigningrequests.certificates.k8s.io")) {

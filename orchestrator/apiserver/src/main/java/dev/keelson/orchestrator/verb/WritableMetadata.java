@@ -13,6 +13,8 @@ public final class WritableMetadata {
   private static final Set<String> ALL_BUT_OWNERS = Set.of("generateName", "labels", "annotations", "finalizers");
   private static final Set<String> ALL_BUT_LABELS =
       Set.of("generateName", "annotations", "finalizers", "ownerReferences");
+  private static final Set<String> STATUS_WITHOUT_METADATA = Set.of("apiservices", "customresourcedefinitions",
+      "flowschemas", "prioritylevelconfigurations", "validatingadmissionpolicies", "volumeattachments");
 
   private WritableMetadata() {}
 
@@ -33,6 +35,11 @@ public final class WritableMetadata {
           || resource.plural().equals("servicecidrs");
       default -> false;
     };
+  }
+
+  /** Whether the writer becomes the manager of no metadata at all, not even of what it may change. */
+  public static boolean isUnmanaged(Resource resource, String subresource) {
+    return subresource.equals("status") && !resource.isCustom() && STATUS_WITHOUT_METADATA.contains(resource.plural());
   }
 
   private static Set<String> withStatus(String plural) {
