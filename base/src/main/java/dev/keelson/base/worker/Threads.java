@@ -16,8 +16,6 @@ import org.jspecify.annotations.Nullable;
  * native code or a file system, or computes for long. No thread keeps the process alive.
  */
 public final class Threads {
-  private static final Duration STOP_LIMIT = Duration.ofSeconds(5);
-
   private Threads() {}
 
   public static Thread start(String name, Runnable work) {
@@ -48,15 +46,5 @@ public final class Threads {
   /** For a library that starts its own threads, and for shutdown hooks. */
   public static ThreadFactory platformFactory(String name) {
     return Thread.ofPlatform().daemon().name(name).factory();
-  }
-
-  /** Interrupts a thread, and waits up to five seconds for it to end. */
-  public static void stop(Thread thread) {
-    thread.interrupt();
-    try {
-      var _ = thread.join(STOP_LIMIT);
-    } catch (InterruptedException hurried) {
-      Thread.currentThread().interrupt();
-    }
   }
 }

@@ -105,7 +105,7 @@ public final class Worker implements AutoCloseable {
   }
 
   /**
-   * Runs {@code call} as a message, waits for it, and returns its result or throws its exception.
+   * Runs {@code call} as a message, waits for it, and returns its result. Whatever it throws goes to the caller.
    *
    * @throws CancellationException if the worker ends first
    */
@@ -138,7 +138,8 @@ public final class Worker implements AutoCloseable {
   /** Interrupts the current work, and drops the pending work. Does not wait. */
   public void cancel() {
     if (started.compareAndSet(false, true)) {
-      closeAgenda(ended::countDown);
+      closeAgenda(() -> { });
+      ended.countDown();
     } else {
       closeAgenda(driver::interrupt);
     }
@@ -272,14 +273,11 @@ public final class Worker implements AutoCloseable {
     }
   }
 
-  private void cleanUp() {
+  /** A clean-up that fails or is interrupted remains due. */
+  private void cleanUp() throws Exception {
     if (needsCleanUp) {
+      cleanUp.run();
       needsCleanUp = false;
-      try {
-        cleanUp.run();
-      } catch (Exception failed) {
-        report(failed);
-      }
     }
   }
 
@@ -291,6 +289,8 @@ public final class Worker implements AutoCloseable {
   void finish() {
     try {
       cleanUp();
+    } catch (Exception failed) {
+      report(failed);
     } finally {
       metrics.ended();
       ended.countDown();

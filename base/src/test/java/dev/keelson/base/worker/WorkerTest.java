@@ -113,6 +113,22 @@ final class WorkerTest {
   }
 
   @Test
+  void a_clean_up_that_was_interrupted_is_repeated_at_the_end() {
+    leads = true;
+    var worker = builder.onlyWhile(() -> leads, ofSeconds(5)).cleanUp(() -> {
+      if (log.size() == 1) {
+        throw new InterruptedException("interrupted");
+      }
+      note("clean");
+    }).start(noting(Next.after(ofSeconds(1))));
+    workers.runDue();
+    leads = false;
+    workers.advance(ofSeconds(1));
+    worker.close();
+    assertEquals(List.of("run@0", "interrupted@1", "clean@1"), log);
+  }
+
+  @Test
   void messages_and_timers_keep_their_order_and_survive_a_failure() {
     var worker = builder.build();
     worker.after(ofSeconds(2), () -> note("second"));
