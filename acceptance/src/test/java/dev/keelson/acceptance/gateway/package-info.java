@@ -1,7 +1,7 @@
 /**
  * The v3 API in JSON, over plain HTTP, as curl and clients without gRPC use it.
  *
- * <p>Enter at {@link dev.keelson.acceptance.gateway.GatewayIT}.
+ * <p>Start at {@link dev.keelson.acceptance.gateway.GatewayIT}.
  */
 @NullMarked
 package dev.keelson.acceptance.gateway;

@@ -1,7 +1,7 @@
 /**
  * Command lines for which Debian's {@code etcdctl} 3.4 and ours must print the same, byte for byte.
  *
- * <p>Enter at {@code GoldenIT}. The files under {@code golden/v3} and {@code golden/v2} hold groups of shell lines;
+ * <p>Start at {@code GoldenIT}. The files under {@code golden/v3} and {@code golden/v2} hold groups of shell lines;
  * {@link dev.keelson.acceptance.golden.GroupFile} explains how they are written. Every group is played on four stages
  * at once, each a server of its own that begins empty and at the same revision: both command lines on a real etcd, both
  * on ours. Only what differs by nature is masked, by {@link dev.keelson.acceptance.golden.Masks}.

@@ -1,7 +1,7 @@
 /**
  * What people and probes ask over HTTP on the client port: health, version, metrics.
  *
- * <p>Enter at {@code HttpIT}. Only of ours: etcd 3.4 does not have all of these paths.
+ * <p>Start at {@code HttpIT}. Only of ours: etcd 3.4 does not have all of these paths.
  */
 @NullMarked
 package dev.keelson.acceptance.http;

@@ -1,7 +1,7 @@
 /**
  * A tenant that creates odd but valid objects, and a bystander whose application has to work all the same.
  *
- * <p>Enter at {@code Tenants}. {@code kube.OddObjectsIT} runs it with many objects on hollow nodes, {@code
+ * <p>Start at {@code Tenants}. {@code kube.OddObjectsIT} runs it with many objects on hollow nodes, {@code
  * localcluster.BystanderCases} with fewer on real ones.
  */
 @NullMarked

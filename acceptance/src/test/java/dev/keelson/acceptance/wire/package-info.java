@@ -1,7 +1,7 @@
 /**
  * A plain gRPC client for one member, with the generated stubs, which hides nothing that a client library would.
  *
- * <p>Enter at {@link dev.keelson.acceptance.wire.Wire}, or at {@link dev.keelson.acceptance.wire.WatchStream} for a
+ * <p>Start at {@link dev.keelson.acceptance.wire.Wire}, or at {@link dev.keelson.acceptance.wire.WatchStream} for a
  * watch. Must not know: which server responds.
  */
 @NullMarked

@@ -1,7 +1,7 @@
 /**
  * Decides which pods a node evicts when resources run short, or when a pod exceeds its storage limits.
  *
- * <p>Start reading at {@link dev.keelson.agent.eviction.Evictor}. Decisions are functions of values; the evictor's
+ * <p>Start at {@link dev.keelson.agent.eviction.Evictor}. Decisions are functions of values; the evictor's
  * worker owns the state that is kept between two checks.
  *
  * <p>Must not know: the API's client, how containers are stopped.

@@ -1,7 +1,7 @@
 /**
  * gRPC connections to other programs on the node, over Unix sockets.
  *
- * <p>Start reading at {@link dev.keelson.agent.grpc.UnixChannel} or {@link dev.keelson.agent.grpc.UnixServer}. Each has
+ * <p>Start at {@link dev.keelson.agent.grpc.UnixChannel} or {@link dev.keelson.agent.grpc.UnixServer}. Each has
  * a Netty event loop thread, so the caller must close it. Calls block the caller's thread; a server runs each call on a
  * new thread.
  *

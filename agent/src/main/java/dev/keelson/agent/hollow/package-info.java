@@ -2,7 +2,7 @@
  * Hollow nodes: nodes whose containers are simulated, thousands of them in one process, for scale tests and
  * experiments.
  *
- * <p>Start reading at {@link dev.keelson.agent.hollow.HollowCluster}. One watch receives the pods of all nodes. The
+ * <p>Start at {@link dev.keelson.agent.hollow.HollowCluster}. One watch receives the pods of all nodes. The
  * {@link dev.keelson.agent.hollow.Fleet} has the nodes with their addresses and images, and runs on one thread, the pod
  * loop of its {@link dev.keelson.agent.pod.lifecycle.PodLifecycle}.
  *

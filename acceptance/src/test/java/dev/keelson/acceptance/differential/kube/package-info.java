@@ -1,7 +1,7 @@
 /**
  * Random requests against the real kube-apiserver and against Keelson: the answers must be equal.
  *
- * <p>Enter at {@code ApiDifferentialIT}. An {@code Episode} is the life of one object, and depends only on its seed.
+ * <p>Start at {@code ApiDifferentialIT}. An {@code Episode} is the life of one object, and depends only on its seed.
  * A {@code Player} sends it to a server. {@code Masks} hides ids and times; everything else that may differ is in
  * {@code AcceptedDifference}.
  */

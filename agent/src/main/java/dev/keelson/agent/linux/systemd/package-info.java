@@ -2,7 +2,7 @@
  * What the agent needs from systemd: scopes for the processes that outlive it, whether the machine is shutting down,
  * and the watchdog.
  *
- * <p>Start reading at {@link dev.keelson.agent.linux.systemd.Scopes} and
+ * <p>Start at {@link dev.keelson.agent.linux.systemd.Scopes} and
  * {@link dev.keelson.agent.linux.systemd.Watchdog}. All classes are thread-safe; the worker "watchdog" notifies
  * systemd. systemd's own programs are used, because they work without a D-Bus daemon and without logind.
  *

@@ -2,7 +2,7 @@
  * IP networks as parsed values, and the pod networks of the nodes. Rules and routes are written from these, never from
  * the text of an object.
  *
- * <p>Start reading at {@link dev.keelson.agent.network.address.Network} or
+ * <p>Start at {@link dev.keelson.agent.network.address.Network} or
  * {@link dev.keelson.agent.network.address.PodRanges}. All values are immutable, and any thread may use them.
  *
  * <p>Must not know: services, pods, the kernel.

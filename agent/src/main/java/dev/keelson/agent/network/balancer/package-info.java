@@ -2,7 +2,7 @@
  * Announces load balancer IPs on the nodes' own network with ARP and NDP, each from one node at a time. In names, a
  * "card" is a network interface or its MAC address.
  *
- * <p>Start reading at {@link dev.keelson.agent.network.balancer.BalancerAddresses}. Which node announces an address is
+ * <p>Start at {@link dev.keelson.agent.network.balancer.BalancerAddresses}. Which node announces an address is
  * a function of services and nodes ({@link dev.keelson.agent.network.balancer.Shares}), which every node computes by
  * itself. The state is in the kernel: the addresses of a device that is used for nothing else. The next two nodes in
  * line probe the address ({@link dev.keelson.agent.network.balancer.AddressProbe}), and stand in while it is silent.

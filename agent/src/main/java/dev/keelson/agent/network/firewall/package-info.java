@@ -1,7 +1,7 @@
 /**
  * Represents nftables rules as values, and computes the transaction from one state to the next.
  *
- * <p>Start reading at {@link dev.keelson.agent.network.firewall.Tables}, which keeps tables in the desired state. A
+ * <p>Start at {@link dev.keelson.agent.network.firewall.Tables}, which keeps tables in the desired state. A
  * {@link dev.keelson.agent.network.firewall.RuleSetBuilder} creates a
  * {@link dev.keelson.agent.network.firewall.RuleSet}, and {@link dev.keelson.agent.network.firewall.Transaction} writes
  * the difference. For tables with thousands of owners, {@link dev.keelson.agent.network.firewall.PartedRules} finds the

@@ -1,7 +1,7 @@
 /**
  * Network policies: enforces on each node which pods may communicate.
  *
- * <p>Start reading at {@link dev.keelson.agent.network.policy.NetworkPolicies}, which watches policies, pods and
+ * <p>Start at {@link dev.keelson.agent.network.policy.NetworkPolicies}, which watches policies, pods and
  * namespaces; {@link dev.keelson.agent.network.policy.PolicyRules} computes the rules. A packet between two pods is
  * checked by the egress rules on the sender's node, and by the ingress rules on the receiver's. The worker "rules of
  * network policies" computes and writes the rules; watches only keep its input up to date.

@@ -1,7 +1,7 @@
 /**
  * The service proxy of a node: routes packets for services to pods.
  *
- * <p>Start reading at {@link dev.keelson.agent.network.proxy.ServiceProxy}.
+ * <p>Start at {@link dev.keelson.agent.network.proxy.ServiceProxy}.
  * {@link dev.keelson.agent.network.proxy.plan} reads services and endpoint slices;
  * {@link dev.keelson.agent.network.proxy.nftables} or {@link dev.keelson.agent.network.proxy.iptables} computes the
  * rules. All of these are functions. The worker "rules of services" calls them, remembers what was applied last, and

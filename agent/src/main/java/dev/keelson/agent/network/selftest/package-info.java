@@ -1,7 +1,7 @@
 /**
  * Tests with real packets that the node's network works for pods: forwarding, filtering, Services and DNS.
  *
- * <p>Start reading at {@link dev.keelson.agent.network.selftest.SelfTest}. Its worker owns two network namespaces on
+ * <p>Start at {@link dev.keelson.agent.network.selftest.SelfTest}. Its worker owns two network namespaces on
  * the pods' bridge ({@link dev.keelson.agent.network.selftest.TestPods}), sends packets from them
  * ({@link dev.keelson.agent.network.selftest.Round}), and reports lasting failures with cause and remedy
  * ({@link dev.keelson.agent.network.selftest.Diagnosis}).

@@ -55,7 +55,7 @@ final class Channels {
   }
 
   void run() throws InterruptedException {
-    var copyInput = Threads.start("passage", this::copyInput);
+    var copyInput = Threads.start("stream copy", this::copyInput);
     socket.close(copyOutput() ? BlockingWebSocket.NORMAL : BlockingWebSocket.INTERNAL_ERROR);
     line.close(); // The other thread may be waiting to write to it.
     copyInput.join();

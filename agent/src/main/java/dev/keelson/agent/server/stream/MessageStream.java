@@ -12,7 +12,7 @@ final class MessageStream {
   private MessageStream() {}
 
   static void run(BlockingWebSocket socket, RuntimeConnection line) throws InterruptedException {
-    var copyInput = Threads.start("passage", () -> copyInput(socket, line));
+    var copyInput = Threads.start("stream copy", () -> copyInput(socket, line));
     var piece = new byte[PIECE_BYTES];
     try {
       for (int read = line.input().read(piece); read >= 0; read = line.input().read(piece)) {

@@ -23,7 +23,7 @@ final class Pipe {
   /** @param observer sees each buffer from the client, with its length, before it is sent to the runtime */
   static void run(Tunnel client, RuntimeConnection runtime, ObjIntConsumer<byte[]> observer, Output output)
       throws InterruptedException {
-    var copyInput = Threads.start("passage", () -> copyInput(client, runtime, observer));
+    var copyInput = Threads.start("stream copy", () -> copyInput(client, runtime, observer));
     try (client; runtime) {
       output.copy();
     } catch (IOException over) {

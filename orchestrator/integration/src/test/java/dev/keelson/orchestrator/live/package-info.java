@@ -1,7 +1,7 @@
 /**
  * A whole API server with a store in memory, for tests of its clients.
  *
- * <p>Enter at {@link dev.keelson.orchestrator.live.LiveApi}, which owns everything that it starts.
+ * <p>Start at {@link dev.keelson.orchestrator.live.LiveApi}, which owns everything that it starts.
  *
  * <p>Must not know: what is tested.
  */

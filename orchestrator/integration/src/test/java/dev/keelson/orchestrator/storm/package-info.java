@@ -1,7 +1,7 @@
 /**
  * Tests controllers against an unreliable API that fails, loses responses and delivers events late.
  *
- * <p>Enter at {@link dev.keelson.orchestrator.storm.Storm}, which runs controllers step by step on the test's thread,
+ * <p>Start at {@link dev.keelson.orchestrator.storm.Storm}, which runs controllers step by step on the test's thread,
  * so that a seed replays the same requests. Each run has an API server of its own.
  *
  * <p>Must not know: how controllers work. The tests check the objects in the API.

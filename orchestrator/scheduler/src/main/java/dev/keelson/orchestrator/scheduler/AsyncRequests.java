@@ -41,7 +41,7 @@ final class AsyncRequests implements AutoCloseable {
   /** Starts a request, and blocks only while too many are running. */
   void send(Runnable request) throws InterruptedException {
     places.acquire();
-    Threads.start("scheduler-errand", () -> {
+    Threads.start("scheduler request", () -> {
       try {
         request.run();
       } catch (Refusal | Unreachable lost) {

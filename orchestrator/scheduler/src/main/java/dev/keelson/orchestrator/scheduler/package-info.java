@@ -7,7 +7,7 @@
  *                          └─ snapshot
  * </pre>
  *
- * <p>Enter at {@link dev.keelson.orchestrator.scheduler.LiveScheduler}. The worker "scheduler" owns cluster state and
+ * <p>Start at {@link dev.keelson.orchestrator.scheduler.LiveScheduler}. The worker "scheduler" owns cluster state and
  * queue; other threads pass changes to it through {@link dev.keelson.orchestrator.scheduler.Inbox}. API requests run on
  * virtual threads ({@link dev.keelson.orchestrator.scheduler.AsyncRequests}). Decisions are made by functions in the
  * packages below: {@code place}, {@code preempt}, {@code plugin}.

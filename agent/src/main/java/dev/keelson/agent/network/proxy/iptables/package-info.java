@@ -2,7 +2,7 @@
  * Implements Services as iptables rules, in the chains of kube-proxy: for machines without nftables, and for people who
  * are used to them.
  *
- * <p>Start reading at {@link dev.keelson.agent.network.proxy.iptables.ServiceChains}, which creates
+ * <p>Start at {@link dev.keelson.agent.network.proxy.iptables.ServiceChains}, which creates
  * {@link dev.keelson.agent.network.proxy.iptables.Chains} in the format of {@code iptables-save}.
  * {@link dev.keelson.agent.network.proxy.iptables.RestoreScript} writes the difference between two states. All of it is
  * stateless, and runs on the proxy's worker.

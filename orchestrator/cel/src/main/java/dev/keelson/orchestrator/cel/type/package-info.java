@@ -1,7 +1,7 @@
 /**
  * The types and maximum sizes of values in expressions, derived from schemas.
  *
- * <p>Enter at {@link dev.keelson.orchestrator.cel.type.SchemaTypes}. The code runs on the thread that compiles an
+ * <p>Start at {@link dev.keelson.orchestrator.cel.type.SchemaTypes}. The code runs on the thread that compiles an
  * expression.
  *
  * <p>Must not know: how expressions are evaluated.

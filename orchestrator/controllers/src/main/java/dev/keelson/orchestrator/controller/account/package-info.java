@@ -1,7 +1,7 @@
 /**
  * Creates the service accounts, CA certificates and token secrets of namespaces.
  *
- * <p>Enter at the controllers. They run on the workers of their control loops, and keep no state.
+ * <p>Start at the controllers. They run on the workers of their control loops, and keep no state.
  *
  * <p>Must not know: how tokens are verified.
  */

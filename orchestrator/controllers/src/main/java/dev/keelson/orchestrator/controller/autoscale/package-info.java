@@ -1,7 +1,7 @@
 /**
  * HorizontalPodAutoscalers: scales workloads by the resource usage of their pods.
  *
- * <p>Enter at {@link dev.keelson.orchestrator.controller.autoscale.AutoscaleController}.
+ * <p>Start at {@link dev.keelson.orchestrator.controller.autoscale.AutoscaleController}.
  * {@link dev.keelson.orchestrator.controller.autoscale.UsagePlan} computes the number of pods from their usage,
  * {@link dev.keelson.orchestrator.controller.autoscale.ValuePlan} from a value that they have in common, and
  * {@link dev.keelson.orchestrator.controller.autoscale.ScalingRate} limits the change. Everything runs on the

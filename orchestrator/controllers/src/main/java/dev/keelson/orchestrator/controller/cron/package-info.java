@@ -1,7 +1,7 @@
 /**
  * CronJobs: creates a job at each scheduled time.
  *
- * <p>Enter at {@link dev.keelson.orchestrator.controller.cron.CronJobController}.
+ * <p>Start at {@link dev.keelson.orchestrator.controller.cron.CronJobController}.
  * {@link dev.keelson.orchestrator.controller.cron.Timetable} computes the scheduled times,
  * {@link dev.keelson.orchestrator.controller.cron.MissedRun} finds the one that is due, and
  * {@link dev.keelson.orchestrator.controller.cron.CronPlan} decides what to do. Everything runs on the controller's

@@ -1,7 +1,7 @@
 /**
  * DaemonSets: one pod on each suitable node.
  *
- * <p>Enter at {@link dev.keelson.orchestrator.controller.daemon.DaemonSetController}.
+ * <p>Start at {@link dev.keelson.orchestrator.controller.daemon.DaemonSetController}.
  * {@link dev.keelson.orchestrator.controller.daemon.Suitability} decides which nodes are suitable,
  * {@link dev.keelson.orchestrator.controller.daemon.DaemonPlan} which pods are missing or superfluous, and
  * {@link dev.keelson.orchestrator.controller.daemon.RolloutPlan} which outdated pods are replaced now. Everything runs

@@ -2,7 +2,7 @@
  * Deployments: replaces pods when the template changes, by scaling up the ReplicaSet of the new template and scaling
  * down the others.
  *
- * <p>Enter at {@link dev.keelson.orchestrator.controller.deployment.DeploymentController}.
+ * <p>Start at {@link dev.keelson.orchestrator.controller.deployment.DeploymentController}.
  * {@link dev.keelson.orchestrator.controller.deployment.RolloutPlan} computes the actions from a
  * {@link dev.keelson.orchestrator.controller.deployment.Rollout};
  * {@link dev.keelson.orchestrator.controller.deployment.RolloutStatus} and

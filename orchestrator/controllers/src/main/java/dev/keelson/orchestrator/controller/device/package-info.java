@@ -1,7 +1,7 @@
 /**
  * Creates ResourceClaims from templates, and reserves and releases them as their pods come and go.
  *
- * <p>Enter at {@link dev.keelson.orchestrator.controller.device.ResourceClaimController} and
+ * <p>Start at {@link dev.keelson.orchestrator.controller.device.ResourceClaimController} and
  * {@link dev.keelson.orchestrator.controller.device.ClaimReleaseController}. Both run on the workers of their control
  * loops, and have no state.
  *

@@ -2,7 +2,7 @@
  * PodDisruptionBudgets: computes how many of the protected pods may be evicted now. Evictions reduce the number in the
  * status; this package computes it again.
  *
- * <p>Enter at {@link dev.keelson.orchestrator.controller.disruption.DisruptionController};
+ * <p>Start at {@link dev.keelson.orchestrator.controller.disruption.DisruptionController};
  * {@link dev.keelson.orchestrator.controller.disruption.BudgetPlan} computes the numbers. Everything runs on the
  * controllers' workers, without state.
  *

@@ -1,7 +1,7 @@
 /**
  * ControllerRevisions: the former templates of stateful sets and daemon sets, for rolling updates and rollbacks.
  *
- * <p>Enter at {@link dev.keelson.orchestrator.controller.history.RevisionKeeper};
+ * <p>Start at {@link dev.keelson.orchestrator.controller.history.RevisionKeeper};
  * {@link dev.keelson.orchestrator.controller.history.HistoryPlan} decides what to do. Both run on the workers of the
  * set's controller, and the API server has the state. The name of a revision is a hash of its content, so a second
  * creation conflicts with the first.

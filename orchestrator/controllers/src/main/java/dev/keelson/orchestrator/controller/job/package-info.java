@@ -1,7 +1,7 @@
 /**
  * Jobs: runs pods until enough of them have succeeded.
  *
- * <p>Enter at {@link dev.keelson.orchestrator.controller.job.JobController} and
+ * <p>Start at {@link dev.keelson.orchestrator.controller.job.JobController} and
  * {@link dev.keelson.orchestrator.controller.job.StrayPodController}. A reconciliation observes
  * ({@link dev.keelson.orchestrator.controller.job.Observed}), counts
  * ({@link dev.keelson.orchestrator.controller.job.Tally}), decides

@@ -1,7 +1,7 @@
 /**
  * Monitors nodes: heartbeats, taints, evictions, and address ranges for pods.
  *
- * <p>Enter at the controllers; each runs on the workers of its own control loop.
+ * <p>Start at the controllers; each runs on the workers of its own control loop.
  * {@link dev.keelson.orchestrator.controller.node.NodeLifecycleController} remembers the heartbeats of each node by its
  * own clock, because the clocks of nodes are not trusted. A new leader gives each node the full grace period again.
  *

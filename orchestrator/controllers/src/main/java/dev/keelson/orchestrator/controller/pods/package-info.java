@@ -2,7 +2,7 @@
  * What several controllers need for pods and their owners: the state of pods, the order of deletion, ownership,
  * creation from a template, and expected changes.
  *
- * <p>Enter at {@link dev.keelson.orchestrator.controller.pods.Pods} for the state, and at
+ * <p>Start at {@link dev.keelson.orchestrator.controller.pods.Pods} for the state, and at
  * {@link dev.keelson.orchestrator.controller.pods.Claims} for ownership.
  * {@link dev.keelson.orchestrator.controller.pods.Expectations} and
  * {@link dev.keelson.orchestrator.controller.pods.Orphans} are shared by informer threads and controller workers; the

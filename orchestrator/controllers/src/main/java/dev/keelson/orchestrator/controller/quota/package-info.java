@@ -1,7 +1,7 @@
 /**
  * Counts the resources that namespaces use of their quotas. Admission adds new objects; this package notices deletions.
  *
- * <p>Enter at {@link dev.keelson.orchestrator.controller.quota.QuotaController}. It runs on the workers of its control
+ * <p>Start at {@link dev.keelson.orchestrator.controller.quota.QuotaController}. It runs on the workers of its control
  * loop. The state is the quota's status.
  *
  * <p>Must not know: how much an object uses, which is in {@link dev.keelson.orchestrator.quota}.

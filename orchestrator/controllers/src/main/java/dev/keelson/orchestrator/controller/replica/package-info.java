@@ -2,7 +2,7 @@
  * ReplicaSets and ReplicationControllers: runs the specified number of pods. Both kinds only differ in the format of
  * their selector.
  *
- * <p>Enter at {@link dev.keelson.orchestrator.controller.replica.ReplicaController}.
+ * <p>Start at {@link dev.keelson.orchestrator.controller.replica.ReplicaController}.
  * {@link dev.keelson.orchestrator.controller.replica.ReplicaPlan} computes the actions and
  * {@link dev.keelson.orchestrator.controller.replica.ReplicaStatus} the status. Everything runs on the controller's
  * workers. The only state is which writes are not in the cache yet.

@@ -1,7 +1,7 @@
 /**
  * Maintains the finalizer and the Ready condition of ServiceCIDRs.
  *
- * <p>Enter at {@link dev.keelson.orchestrator.controller.servicecidr.ServiceCidrController}; it runs on the workers of
+ * <p>Start at {@link dev.keelson.orchestrator.controller.servicecidr.ServiceCidrController}; it runs on the workers of
  * its control loop, and has no state.
  *
  * <p>Must not know: how addresses are allocated, Services.

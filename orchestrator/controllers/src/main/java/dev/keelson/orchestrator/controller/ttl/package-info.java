@@ -1,7 +1,7 @@
 /**
  * Deletes finished jobs after their time to live.
  *
- * <p>Enter at {@link dev.keelson.orchestrator.controller.ttl.ExpiryController}. It runs on the workers of its control
+ * <p>Start at {@link dev.keelson.orchestrator.controller.ttl.ExpiryController}. It runs on the workers of its control
  * loop, and has no state.
  *
  * <p>Must not know: how jobs run.

@@ -2,7 +2,7 @@
  * Protects volumes, claims and VolumeAttributesClasses from deletion while they are used, creates the claims of
  * ephemeral volumes, and passes claims that have to grow to their drivers.
  *
- * <p>Enter at the controllers; they run on the workers of their control loops, and have no state.
+ * <p>Start at the controllers; they run on the workers of their control loops, and have no state.
  *
  * <p>Must not know: what volumes consist of.
  */

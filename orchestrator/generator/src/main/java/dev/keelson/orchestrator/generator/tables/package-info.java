@@ -4,7 +4,7 @@
  * <p>Upstream generates its OpenAPI and {@code .proto} files from the same types, but those files lack what the codecs
  * need: which fields are pointers, which are omitted when empty, and the type names that decoding errors print.
  *
- * <p>Enter at {@link dev.keelson.orchestrator.generator.tables.GenerateTables}. Everything runs on the main thread.
+ * <p>Start at {@link dev.keelson.orchestrator.generator.tables.GenerateTables}. Everything runs on the main thread.
  *
  * <p>Must not know: the network, the classes of the model.
  */

@@ -1,7 +1,7 @@
 /**
  * The interfaces of scheduler plugins: filters reject nodes, and scores rank the remaining ones.
  *
- * <p>Enter at {@link dev.keelson.orchestrator.scheduler.plugin.Filter} and
+ * <p>Start at {@link dev.keelson.orchestrator.scheduler.plugin.Filter} and
  * {@link dev.keelson.orchestrator.scheduler.plugin.Score}; the packages below contain the plugins by topic. To add one,
  * put its class there and a row into {@code profile.Plugin}. Plugins are immutable, so the worker "scheduler" and
  * requests for explanations share them.

@@ -1,7 +1,7 @@
 /**
  * Preemption: chooses pods of lower priority to evict when a pod fits on no node.
  *
- * <p>Enter at {@link dev.keelson.orchestrator.scheduler.preempt.Preemption#plan}, a function of a snapshot, which does
+ * <p>Start at {@link dev.keelson.orchestrator.scheduler.preempt.Preemption#plan}, a function of a snapshot, which does
  * not evict pods itself. The worker "scheduler" calls it.
  *
  * <p>Must not know: queues, clients, the clock.

@@ -1,7 +1,7 @@
 /**
  * The configuration of the scheduler: kube-scheduler's file format, and its defaults.
  *
- * <p>Enter at {@link dev.keelson.orchestrator.scheduler.profile.SchedulerConfiguration}.
+ * <p>Start at {@link dev.keelson.orchestrator.scheduler.profile.SchedulerConfiguration}.
  * {@link dev.keelson.orchestrator.scheduler.profile.Plugin} lists all plugins. The configuration is read once, on the
  * thread that starts the scheduler, and never changes.
  *

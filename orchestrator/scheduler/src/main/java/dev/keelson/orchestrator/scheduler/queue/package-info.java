@@ -1,7 +1,7 @@
 /**
  * The queue of pods that wait for a node.
  *
- * <p>Enter at {@link dev.keelson.orchestrator.scheduler.queue.SchedulingQueue}. Only the worker "scheduler" uses it.
+ * <p>Start at {@link dev.keelson.orchestrator.scheduler.queue.SchedulingQueue}. Only the worker "scheduler" uses it.
  * Each pod without a node is in it once, which limits its size.
  *
  * <p>Must not know: nodes, clients, the clock: the time is a parameter of every call.

@@ -1,7 +1,7 @@
 /**
  * Dynamic resource allocation: a pod runs where the devices of its ResourceClaims are available.
  *
- * <p>Enter at {@link dev.keelson.orchestrator.scheduler.plugin.device.DynamicResources}.
+ * <p>Start at {@link dev.keelson.orchestrator.scheduler.plugin.device.DynamicResources}.
  * {@link dev.keelson.orchestrator.scheduler.plugin.device.PodClaims} has the allocations for a pod on a node; the
  * caller writes them. Everything runs on the thread of one scheduling attempt, and no state outlives it.
  *

@@ -1,7 +1,7 @@
 /**
  * Plugins for properties of the node itself: name, labels, taints, cordoning, host ports.
  *
- * <p>Enter at the plugin that you need. Plugins are immutable, and run on the caller's thread.
+ * <p>Start at the plugin that you need. Plugins are immutable, and run on the caller's thread.
  *
  * <p>Must not know: other nodes.
  */

@@ -1,7 +1,7 @@
 /**
  * Plugins for the resources of nodes.
  *
- * <p>Enter at {@link dev.keelson.orchestrator.scheduler.plugin.resource.NodeResourcesFit}. Plugins are immutable, and
+ * <p>Start at {@link dev.keelson.orchestrator.scheduler.plugin.resource.NodeResourcesFit}. Plugins are immutable, and
  * run on the caller's thread.
  *
  * <p>Must not know: other criteria for a node.

@@ -2,7 +2,7 @@
  * Plugins for the position of pods relative to other pods: near, away, or evenly spread over the values of a node
  * label.
  *
- * <p>Enter at {@link dev.keelson.orchestrator.scheduler.plugin.topology.InterPodAffinity} and
+ * <p>Start at {@link dev.keelson.orchestrator.scheduler.plugin.topology.InterPodAffinity} and
  * {@link dev.keelson.orchestrator.scheduler.plugin.topology.PodTopologySpread}. The thread of a scheduling attempt
  * counts pods once for the whole snapshot, and then only looks up each node.
  *

@@ -1,7 +1,7 @@
 /**
  * Plugins for volumes: a pod runs where its volumes are accessible or can be provisioned.
  *
- * <p>Enter at {@link dev.keelson.orchestrator.scheduler.plugin.volume.VolumeBinding}. Plugins are immutable, and run on
+ * <p>Start at {@link dev.keelson.orchestrator.scheduler.plugin.volume.VolumeBinding}. Plugins are immutable, and run on
  * the caller's thread. {@link dev.keelson.orchestrator.scheduler.plugin.volume.VolumeChoice} has the volumes for a pod
  * on a node; the caller writes them.
  *

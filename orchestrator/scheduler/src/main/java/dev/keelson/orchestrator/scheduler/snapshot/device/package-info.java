@@ -1,7 +1,7 @@
 /**
  * The devices of ResourceSlices, and how much of them is allocated.
  *
- * <p>Enter at {@link dev.keelson.orchestrator.scheduler.snapshot.device.DeviceObjects}. Devices and inventories are
+ * <p>Start at {@link dev.keelson.orchestrator.scheduler.snapshot.device.DeviceObjects}. Devices and inventories are
  * immutable; a {@code Usage} and the {@code Selectors} belong to the worker "scheduler", or to the thread of one
  * request for an explanation.
  *

@@ -1,7 +1,7 @@
 /**
  * The scheduler's view of a node (labels, resources, taints), and the pod constraints that are matched against it.
  *
- * <p>Enter at {@link dev.keelson.orchestrator.scheduler.snapshot.node.NodeFacts}. Immutable values.
+ * <p>Start at {@link dev.keelson.orchestrator.scheduler.snapshot.node.NodeFacts}. Immutable values.
  *
  * <p>Must not know: pods on the node, plugins, clients.
  */

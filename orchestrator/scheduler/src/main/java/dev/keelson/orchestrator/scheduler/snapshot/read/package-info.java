@@ -1,7 +1,7 @@
 /**
  * Reads pods and nodes from the JSON of the API into the values of the snapshot.
  *
- * <p>Enter at {@link dev.keelson.orchestrator.scheduler.snapshot.read.PodReader} and
+ * <p>Start at {@link dev.keelson.orchestrator.scheduler.snapshot.read.PodReader} and
  * {@link dev.keelson.orchestrator.scheduler.snapshot.read.NodeReader}. They run on the caller's thread.
  *
  * <p>Must not know: plugins, queues, clients.
