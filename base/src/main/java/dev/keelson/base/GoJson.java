@@ -60,7 +60,7 @@ public final class GoJson {
     return text(text.getBytes(StandardCharsets.UTF_8));
   }
 
-  /** A string of any bytes. */
+  /** Writes the bytes as a JSON string. They need not be valid UTF-8. */
   public GoJson text(byte[] utf8) {
     comma();
     put((byte) '"');

@@ -38,7 +38,6 @@ public final class JsonEscapes {
     return character == 0x2028 || character == 0x2029 ? unicode(character) : "";
   }
 
-  /** Writes a text in quotes. */
   public void quote(String text, StringBuilder out) {
     out.append('"');
     for (int i = 0; i < text.length(); i++) {

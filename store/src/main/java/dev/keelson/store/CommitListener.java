@@ -31,7 +31,6 @@ public interface CommitListener {
   /** {@link Store#format} is higher now. */
   default void formatRaised() {}
 
-  /** Users or roles have changed. */
   default void authChanged(AuthState now) {}
 
   /**

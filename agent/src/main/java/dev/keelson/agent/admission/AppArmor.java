@@ -13,7 +13,6 @@ import java.util.Optional;
 public final class AppArmor {
   private AppArmor() {}
 
-  /** Whether AppArmor is enabled in the kernel. */
   public static boolean isEnabled(Path sys) {
     try {
       return Files.isDirectory(sys.resolve("kernel/security/apparmor"))

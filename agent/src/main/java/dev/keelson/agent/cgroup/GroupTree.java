@@ -20,7 +20,6 @@ sealed interface GroupTree extends GroupWriter permits SplitTree, UnifiedTree {
   /** Returns the cgroup v2 files that the runtime must write for each container; {@code top} contains all pods. */
   Map<String, String> containerFiles(String top);
 
-  /** Whether the kernel can limit huge pages. */
   boolean hasHugePages() throws IOException;
 
   /** Returns the names of a group's direct children. */

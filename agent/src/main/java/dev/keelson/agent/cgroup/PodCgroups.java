@@ -262,7 +262,6 @@ public final class PodCgroups {
     return "/" + driver.top();
   }
 
-  /** Returns the pod's cgroup parent for the container runtime. */
   public String parent(Pod pod) {
     return "/" + path(pod);
   }

@@ -36,7 +36,6 @@ record SliceUnits(Path run, Systemctl systemctl) {
   private static final int ATTEMPTS = 4;
   private static final Duration PAUSE = Duration.ofSeconds(1);
 
-  /** Runs {@code systemctl} and returns its output. */
   interface Systemctl {
     String run(List<String> arguments) throws IOException;
   }

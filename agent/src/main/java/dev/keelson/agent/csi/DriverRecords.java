@@ -89,7 +89,6 @@ final class DriverRecords {
     return refusals;
   }
 
-  /** Returns the drivers that the CSINode lists. */
   Set<String> listed() {
     return entries().keySet();
   }

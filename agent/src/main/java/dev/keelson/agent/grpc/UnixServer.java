@@ -34,7 +34,6 @@ public final class UnixServer implements AutoCloseable {
       .build(this::listen);
   private boolean failureReported;
 
-  /** The gRPC services of a server. */
   public interface Services {
     /** Called when the first client connects. The methods may block. */
     List<ServerServiceDefinition> definitions();

@@ -40,7 +40,6 @@ public final class MachineProcesses {
     }
   }
 
-  /** Whether the process has this file open. */
   public static boolean hasOpen(ProcessHandle process, Path file) {
     try (var descriptors = Files.list(directory(process).resolve("fd"))) {
       return descriptors.anyMatch(descriptor -> leadsTo(descriptor, file));

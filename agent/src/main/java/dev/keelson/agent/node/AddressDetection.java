@@ -47,7 +47,6 @@ public final class AddressDetection implements AutoCloseable {
 
     boolean isServerOnLoopback();
 
-    /** Whether an interface has this address. */
     boolean has(String address);
   }
 

@@ -33,7 +33,6 @@ public interface Registration {
   /** Called when the machine was removed, and another has joined under its name. */
   void replaced();
 
-  /** Whether an interface of this machine has the address. */
   boolean hasAddress(String address);
 
   /** Called when another machine, at that address, runs as this node. */

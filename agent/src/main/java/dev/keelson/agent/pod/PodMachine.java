@@ -25,7 +25,6 @@ import java.util.stream.Stream;
 public final class PodMachine {
   private PodMachine() {}
 
-  /** Returns the first step of a new pod. */
   public static Step begin(RunSpec spec, Instant now) {
     var mutableRun = new MutableRun(PodRun.fresh(spec, now), now);
     if (spec.deleting()) {

@@ -32,7 +32,6 @@ public record PodRun(
     addresses = List.copyOf(addresses);
   }
 
-  /** Returns the state of a new pod. */
   public static PodRun fresh(RunSpec spec, Instant now) {
     return new PodRun(
         spec, new Preparing(), spec.containers().stream().map(ContainerRun::of).toList(), now, List.of());

@@ -156,7 +156,6 @@ final class PodTermination {
     return true;
   }
 
-  /** Cancels a pending start or restart. */
   private static ContainerRun cancelStart(ContainerRun run) {
     return switch (run.state()) {
       case Idle _, PullingImage _, ImagePullFailed _, ImagePullBackOff _, CreateFailed _, RestartBackOff _ ->

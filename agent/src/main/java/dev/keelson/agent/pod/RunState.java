@@ -8,7 +8,6 @@ public sealed interface RunState {
   /** The container is waiting for its turn to start. */
   record Idle() implements RunState {}
 
-  /** The image has been requested from the runtime. */
   record PullingImage() implements RunState {}
 
   /** The pull failed; the status shows the failure until {@code until}. */

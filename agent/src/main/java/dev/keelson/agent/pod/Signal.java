@@ -13,7 +13,6 @@ public sealed interface Signal {
   /** The pod's object has changed; also sent when it is being deleted. */
   record SpecChanged(RunSpec spec) implements Signal {}
 
-  /** The pod's sandbox is ready, with its addresses. */
   record SandboxCreated(List<String> addresses) implements Signal {
     public SandboxCreated {
       addresses = List.copyOf(addresses);
@@ -58,7 +57,6 @@ public sealed interface Signal {
     }
   }
 
-  /** The container runs. */
   record Started(String container, Instance instance) implements Signal {}
 
   /**

@@ -54,12 +54,9 @@ public sealed interface Stage {
     }
   }
 
-  /** Why a pod terminates. */
   sealed interface Cause {
-    /** Its containers have finished. */
     record Finished() implements Cause {}
 
-    /** It is being deleted. */
     record Deleted() implements Cause {}
 
     /** The node has terminated it, for this reason. */

@@ -40,7 +40,6 @@ final class PodTasks {
     }
   }
 
-  /** Whether every task has finished. */
   synchronized boolean isIdle() {
     return !busy;
   }

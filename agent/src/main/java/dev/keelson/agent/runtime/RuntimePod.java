@@ -62,7 +62,6 @@ final class RuntimePod extends TrackedPod {
     this.sandboxAttempts = sandboxAttempts;
   }
 
-  /** Whether the pod has been removed from the API. */
   boolean isGone() {
     return gone;
   }

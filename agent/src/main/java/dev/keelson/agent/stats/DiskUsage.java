@@ -23,7 +23,6 @@ import org.slf4j.LoggerFactory;
 public record DiskUsage(Volumes volumes, RuntimeContents runtime) {
   private static final Logger LOG = LoggerFactory.getLogger(DiskUsage.class);
 
-  /** A measurement that may fail. */
   private interface Measurement<T> {
     T take() throws IOException;
   }

@@ -35,7 +35,6 @@ public final class UsageHistory implements AutoCloseable {
   private final Deque<Reading> readings = new ArrayDeque<>();
   private final Worker sampler = Workers.SYSTEM.named("usage-history").build(this::run);
 
-  /** Reads the usage of the whole node. */
   @FunctionalInterface
   public interface Source {
     Optional<Usage> read() throws IOException;

@@ -157,7 +157,6 @@ final class Claim implements VolumeKind {
     return volume.hasPersistentVolumeClaim() || volume.hasEphemeral();
   }
 
-  /** Returns the name of the PersistentVolumeClaim behind a volume. */
   static String name(Pod pod, Volume volume) {
     var source = volume.persistentVolumeClaim();
     return source.hasClaimName() ? source.claimName() : pod.name() + "-" + volume.name();

@@ -43,7 +43,6 @@ final class ContainerMounts {
     variables.values().removeIf(String::isEmpty);
   }
 
-  /** Adds the next of the container's {@code volumeMounts}. */
   void add(VolumeMount mount, Volume volume, VolumeKind kind) throws ConfigFailure, IOException {
     var part = mount.subPath();
     if (part.isEmpty()) {

@@ -37,7 +37,6 @@ final class Tokens {
     this.clock = clock;
   }
 
-  /** Returns the token for a {@code serviceAccountToken} projection. */
   String token(Pod pod, ServiceAccountTokenProjection source) {
     return current(pod, source.audience(), source.expirationSeconds()).text();
   }

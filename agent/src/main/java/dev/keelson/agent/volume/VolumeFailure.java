@@ -45,7 +45,6 @@ public final class VolumeFailure extends Exception {
     return new VolumeFailure(cause.text());
   }
 
-  /** Returns the event's reason. */
   public String reason() {
     return reason;
   }

@@ -17,7 +17,6 @@ import java.util.Map;
 /** Creates a pod's volumes, and resolves the mounts and block devices of its containers. Blocks its caller. */
 record VolumeSetup(Path pods, VolumeKinds kinds, SubPaths parts, CsiVolumes csi, VolumeStatistics statistics,
     InstantSource clock) {
-  /** A piece of work for one volume. */
   private interface Step {
     void run() throws ConfigFailure, IOException, InterruptedException;
   }

@@ -129,7 +129,6 @@ public final class Worker implements AutoCloseable {
     }
   }
 
-  /** Runs an action once, after a delay. */
   public Timer after(Duration delay, Action action) {
     var timer = agenda.addTimer(delay, () -> attempt(action));
     return () -> agenda.remove(timer);

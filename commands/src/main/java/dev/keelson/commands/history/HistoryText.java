@@ -54,7 +54,6 @@ public final class HistoryText {
     return rows.stream().map(row -> format.formatted(row.toArray()).stripTrailing()).toList();
   }
 
-  /** Returns the heading for the diff of a change. */
   static String title(JsonNode version) {
     return "revision " + cell(version, "revision") + ": " + (version.has("user")
         ? change(version) + " by " + cell(version, "user") + " at " + cell(version, "time") : "not recorded");

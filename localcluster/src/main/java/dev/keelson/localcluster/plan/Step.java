@@ -7,7 +7,6 @@ import java.util.Optional;
 
 /** One action of a plan. */
 public sealed interface Step {
-  /** Prints a line of progress. */
   record Say(String text) implements Step {}
 
   /**

@@ -50,7 +50,6 @@ final class ApiProgram {
   private final CompletableFuture<ApiServer> opened = new CompletableFuture<>();
   private volatile boolean hasEnded;
 
-  /** Opens the store that the API is served on. */
   @FunctionalInterface
   interface StoreOpening {
     ObjectStore open(Closer closing) throws Exception;
@@ -64,7 +63,6 @@ final class ApiProgram {
     void start(ApiServer server, ClusterKeys keys, Closer closing) throws IOException, InterruptedException;
   }
 
-  /** @param storeAddresses where the store listens */
   ApiProgram(ApiFlags flags, Path defaultCertDir, List<InetSocketAddress> storeAddresses, Inside inside) {
     this.flags = flags;
     this.storeAddresses = storeAddresses;

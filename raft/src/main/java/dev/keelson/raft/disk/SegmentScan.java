@@ -33,7 +33,6 @@ final class SegmentScan {
   private static final int TERM_TAG = LogEntryProto.TERM_FIELD_NUMBER << 3;
   private static final int INDEX_TAG = LogEntryProto.INDEX_FIELD_NUMBER << 3;
 
-  /** How a file ends. */
   sealed interface Ending {
     /** Only zeros, if anything, follow the last entry. */
     record Whole() implements Ending {}

@@ -30,7 +30,6 @@ public record Chunk(long term, long origin, long number, int count, Bytes propos
         Bytes.wrap(Arrays.copyOfRange(bytes, HEAD_BYTES, bytes.length)));
   }
 
-  /** The leader's response to a chunk. */
   public enum Answer {
     /** It is in the leader's log, in the chunk's term. It may still be replaced by a later leader. */
     APPENDED(1),

@@ -48,7 +48,6 @@ final class LogMachine extends BaseStateMachine {
 
   /** Callbacks to the replica. They must not block. */
   interface Events {
-    /** The leader or the term has changed. */
     void leadershipChanged();
 
     /** An entry is committed and about to be applied here. */

@@ -14,7 +14,6 @@ public enum Method {
   FORWARD(4),
   /** A query for the index that must be applied before a linearizable read. */
   READ_INDEX(5),
-  /** A query to the leader. */
   ASK(6),
   /** The leader's state, in many parts. */
   CHECKPOINT(7),

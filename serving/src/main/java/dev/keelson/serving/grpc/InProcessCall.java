@@ -39,7 +39,6 @@ public final class InProcessCall<Q, R> extends ServerCall<Q, R> {
     /** Receives a response. Close it if it is {@link WireMessage.Chunked}, and call {@link #taken} to get more. */
     void answer(InProcessCall<?, ?> from, WireMessage answer);
 
-    /** Receives the final status of the call. */
     void ended(Status status);
   }
 

@@ -35,7 +35,6 @@ public final class Logs {
     AotNotice.logOnce();
   }
 
-  /** From now on, only errors are logged. */
   public static void errorsOnly() {
     if (LoggerFactory.getILoggerFactory() instanceof LoggerContext context) {
       context.getLogger(org.slf4j.Logger.ROOT_LOGGER_NAME).setLevel(Level.ERROR);

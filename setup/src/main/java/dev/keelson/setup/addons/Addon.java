@@ -41,7 +41,6 @@ public record Addon(String name, String description, String usage) {
     return "keelson-" + name;
   }
 
-  /** The images that its pods need. */
   public List<String> images() {
     return objects().stream().map(object -> object.path("spec"))
         .flatMap(spec -> Stream.of("initContainers", "containers").flatMap(list -> spec.findValues(list).stream()))

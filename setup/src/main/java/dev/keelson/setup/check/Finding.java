@@ -11,7 +11,6 @@ import java.util.Locale;
 public record Finding(Check check, Status status, String message, String fix) {
   public enum Status {
     OK,
-    /** The check could not run. */
     SKIPPED,
     /** The node runs, but something may not work. */
     WARNING,

@@ -22,7 +22,6 @@ public record Needs(Use use, MachineConfig config, Map<String, String> shared, M
     Set<Program> configured, Optional<String> address, Peers peers) {
   public static final String DEFAULT_POD_RANGE = "10.64.0.0/11";
 
-  /** The role of the machine. */
   public enum Use {
     NODE,
     SERVER,

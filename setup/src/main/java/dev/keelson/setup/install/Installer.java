@@ -99,7 +99,6 @@ final class Installer {
     }
   }
 
-  /** Creates the plan of a restore. */
   @FunctionalInterface
   interface RestoreSource {
     Plan plan(RestorePlanner planner) throws IOException, InterruptedException;

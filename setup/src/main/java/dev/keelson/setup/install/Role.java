@@ -11,7 +11,6 @@ enum Role {
   WITNESS,
   NODE;
 
-  /** Whether it runs the agent. */
   boolean isNode() {
     return this != WITNESS;
   }

@@ -81,7 +81,6 @@ public sealed interface Command {
   /** Removes a member. Its id is never reused. */
   record RemoveMember(long id) implements Command {}
 
-  /** Promotes a learner to a voter. */
   record PromoteMember(long id) implements Command {}
 
   /** Updates a member's peer URLs. */

@@ -30,7 +30,6 @@ public sealed interface Refusal {
 
   record MemberNotFound(long id) implements Refusal {}
 
-  /** The member was removed earlier. */
   record MemberRemoved(long id) implements Refusal {}
 
   record MemberExists(long id) implements Refusal {}
@@ -38,15 +37,12 @@ public sealed interface Refusal {
   /** Another member has one of the peer URLs. */
   record PeerUrlExists() implements Refusal {}
 
-  /** The member votes already. */
   record NotLearner(long id) implements Refusal {}
 
   record TooManyLearners() implements Refusal {}
 
-  /** A NOSPACE alarm is active. */
   record NoSpace() implements Refusal {}
 
-  /** A CORRUPT alarm is active. */
   record Corrupt() implements Refusal {}
 
   /** An import is in progress. */

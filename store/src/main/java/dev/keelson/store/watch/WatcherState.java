@@ -23,7 +23,6 @@ sealed interface WatcherState {
   /** Gets nothing more. */
   record Ended() implements WatcherState {}
 
-  /** An event that changes a watcher's state. */
   sealed interface Transition {
     record Missed(long from) implements Transition {}
 

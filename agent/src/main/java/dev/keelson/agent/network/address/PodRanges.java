@@ -99,7 +99,6 @@ public final class PodRanges {
     return SPECIAL.stream().anyMatch(network::overlaps);
   }
 
-  /** Returns the pod networks that the node owns. */
   public List<Network> ownedBy(String node) {
     return byNode.getOrDefault(node, List.of());
   }

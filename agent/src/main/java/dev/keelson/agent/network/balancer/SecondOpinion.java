@@ -31,7 +31,6 @@ record SecondOpinion(String sender, InetAddress address, Optional<String> holder
     return frame(BROADCAST, sender, address, BROADCAST);
   }
 
-  /** Builds the response to this request. */
   byte[] response(String responder, String holdingCard) {
     return frame(sender, responder, address, holdingCard);
   }

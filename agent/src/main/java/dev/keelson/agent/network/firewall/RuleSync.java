@@ -55,7 +55,6 @@ public final class RuleSync implements AutoCloseable {
   /** The next round waits this long after the last one, even if there is a change. */
   private Duration pause = Duration.ZERO;
 
-  /** The callbacks that write the rules. */
   public interface Work {
     /** Called after a change. */
     void apply() throws IOException, InterruptedException;

@@ -42,7 +42,7 @@ final class PeerPath implements AutoCloseable {
   private int misses;
   private boolean bound;
 
-  /** The path's worker calls it. */
+  /** The path's worker calls these methods. */
   interface Listener {
     void missed() throws InterruptedException;
 

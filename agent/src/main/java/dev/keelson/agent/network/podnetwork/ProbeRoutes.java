@@ -76,7 +76,6 @@ final class ProbeRoutes {
     }
   }
 
-  /** Removes rules and routes, if there are any. */
   static void remove(Tools tools) throws IOException, InterruptedException {
     for (var family : List.of("-4", "-6")) {
       var present = tables(tools, family);

@@ -17,7 +17,6 @@ enum Direction {
   private final String own;
   private final String other;
 
-  /** An ingress or egress rule. */
   record Rule(List<NetworkPolicyPeer> peers, List<NetworkPolicyPort> ports) {}
 
   Direction(PolicyType type, String word, String own, String other) {

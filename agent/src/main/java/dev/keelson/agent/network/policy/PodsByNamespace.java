@@ -37,7 +37,6 @@ final class PodsByNamespace {
     return members.values().stream().flatMap(List::stream);
   }
 
-  /** Returns the pods that the policy applies to. */
   Stream<PolicyPod> selected(NetworkPolicy policy) {
     return matching(policy.namespace(), LabelSelector.of(policy.spec().podSelector()));
   }

@@ -20,7 +20,6 @@ import java.util.Optional;
  */
 record PolicyPod(ObjectKey key, String created, String node, Map<String, String> labels, List<String> addresses,
     List<Port> ports) {
-  /** A port that has a name. */
   record Port(String name, String protocol, int number) {}
 
   /** Returns empty for a pod without its own address: it has none yet, has terminated, or uses the host network. */

@@ -23,7 +23,6 @@ final class LeftFlows {
   private final Map<InetSocketAddress, Set<InetSocketAddress>> portsByAddress = new HashMap<>();
   private final Map<Integer, Set<InetSocketAddress>> nodePorts = new HashMap<>();
 
-  /** The node's own addresses. */
   private final Set<InetAddress> own;
 
   private LeftFlows(Collection<PortPlan> plans, Set<String> own) {

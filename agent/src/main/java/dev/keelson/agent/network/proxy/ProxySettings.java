@@ -17,7 +17,6 @@ import java.util.Optional;
  */
 public record ProxySettings(String nodeName, Mode mode, Layout layout, int agentPort,
     Optional<InetSocketAddress> dns, Tools tools) {
-  /** The proxy backends. */
   public enum Mode {
     /** Uses nftables maps, whose lookup time does not depend on the number of services. */
     NFTABLES,

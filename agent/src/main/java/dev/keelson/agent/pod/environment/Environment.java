@@ -51,7 +51,6 @@ public final class Environment {
     }
   }
 
-  /** Expands the variables in a command or its arguments. */
   public static List<String> expand(List<String> texts, Map<String, String> environment) throws ConfigFailure {
     var expanded = new ArrayList<String>();
     var budget = new TextBudget();

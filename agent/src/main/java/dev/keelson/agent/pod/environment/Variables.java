@@ -15,7 +15,6 @@ import java.util.TreeMap;
 record Variables(Pod pod, Container container, Addresses addresses, ReferencedObjects objects,
     Map<String, String> allocatable, KeyReferences keys) {
 
-  /** Adds the variables of an item of {@code envFrom}. */
   void importInto(Map<String, String> all, EnvFromSource item, TextBudget budget)
       throws ConfigFailure, InterruptedException {
     var prefix = item.prefix();

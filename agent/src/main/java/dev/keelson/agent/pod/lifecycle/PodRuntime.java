@@ -26,7 +26,6 @@ public interface PodRuntime<S extends TrackedPod> {
 
   void act(S tracked, Action action);
 
-  /** Called when the pod's object has changed. */
   void changed(S tracked);
 
   /** Admits the size that {@code resized} has, or returns why not. */
@@ -41,13 +40,10 @@ public interface PodRuntime<S extends TrackedPod> {
   /** Called after an unexpected exception for this pod, which has been logged. Other pods are not affected. */
   default void failed(Pod pod, RuntimeException cause) {}
 
-  /** Returns the addresses of the pod's node. */
   List<String> hostAddresses(S tracked);
 
-  /** Adds the health of the containers' devices to a new status. */
   default void addDeviceHealth(S tracked, PodStatus status, PodStatus reported) {}
 
-  /** Adds the reason why the pod has no sandbox to a new status. */
   default void addWaitingReason(S tracked, PodStatus status) {}
 
   /** Called when the pod leaves the phase Pending without having failed. */

@@ -13,6 +13,5 @@ public interface Commands {
    */
   Result run(String containerId, List<String> command, Duration timeout) throws IOException, InterruptedException;
 
-  /** The exit code and the combined output of a command. */
   record Result(int exitCode, String output) {}
 }

@@ -15,7 +15,6 @@ import java.util.Map;
  * @param containers the resources by container name; containers without resources have an empty object
  */
 public record PodSize(ResourceRequirements pod, Map<String, ResourceRequirements> containers) {
-  /** The resources that can be resized. */
   public static final List<String> RESIZABLE = List.of("cpu", "memory");
 
 

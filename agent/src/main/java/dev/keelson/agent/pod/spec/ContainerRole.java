@@ -12,7 +12,6 @@ public enum ContainerRole {
   /** A container for debugging, which was added later. It runs once, and the pod does not depend on it. */
   EPHEMERAL;
 
-  /** Whether a container of this role that ended with {@code exitCode} is started again. */
   boolean startsAgain(int exitCode, RestartPolicy policy) {
     return switch (this) {
       case SIDECAR -> true;

@@ -45,7 +45,6 @@ final class ListFlags {
     List<List<String>> rows() throws CriFailure;
   }
 
-  /** Prints the items in the form that the flags select. */
   <T> void print(PrintStream out, List<T> items, Kind<T> kind, Table table) throws CriFailure, IOException {
     if (output != Output.table) {
       document(out, items, kind);

@@ -32,7 +32,6 @@ public record RuntimeSettings(
     return pods.resolveSibling(PULL_RECORDS);
   }
 
-  /** The directory with the logs of a pod's containers. */
   public Path logsOf(Pod pod) {
     return logs.resolve(pod.namespace() + "_" + pod.name() + "_" + pod.uid());
   }

@@ -119,7 +119,6 @@ public record ContainerdConfig(Path root, Path state, Path networks, String paus
     return text.toString();
   }
 
-  /** Quotes a TOML string. */
   static String quoted(Object text) {
     var quoted = new StringBuilder("\"");
     text.toString().chars().forEach(each -> quoted.append(each == '"' || each == '\\' ? "\\" + (char) each

@@ -54,7 +54,6 @@ public final class OldShims implements AutoCloseable {
   /** The shims that have been sent SIGTERM: the id of each one's sandbox, by pid. */
   private Map<Long, String> signalled = Map.of();
 
-  /** Lists containerd's sandboxes. */
   @FunctionalInterface
   public interface Sandboxes {
     /** Returns the ids of all sandboxes, including stopped ones. */

@@ -94,7 +94,6 @@ public final class Containers {
     return cri.call(RuntimeServiceGrpc.getListContainersMethod(), request).getContainersList();
   }
 
-  /** Returns the resource usage of all containers. */
   public List<ContainerStats> stats() throws CriFailure {
     return cri.call(RuntimeServiceGrpc.getListContainerStatsMethod(), ListContainerStatsRequest.getDefaultInstance())
         .getStatsList();

@@ -28,7 +28,6 @@ public record LogLinks(Path directory) {
     Files.createSymbolicLink(link, log);
   }
 
-  /** Removes the links whose logs are gone. */
   void removeDead() throws IOException {
     if (Files.isDirectory(directory)) {
       try (var links = Files.newDirectoryStream(directory, "*" + END)) {

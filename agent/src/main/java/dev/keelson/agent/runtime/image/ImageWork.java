@@ -96,7 +96,6 @@ public final class ImageWork {
         .flatMap(each -> Stream.of(each.getAnnotationsOrDefault(Labels.VOLUME_IMAGES, "").split(",", -1))).toList();
   }
 
-  /** Returns the sources of the image volumes that the container mounts. */
   private static List<ImageVolumeSource> volumes(Pod pod, ContainerSpec container) {
     var mounted = container.definition().volumeMounts();
     return pod.spec().volumes().stream()

@@ -35,7 +35,6 @@ final class PullRecords {
   private final Path markers;
   private final ReentrantLock lock = new ReentrantLock();
 
-  /** Lists the images of the runtime. */
   interface Listing {
     List<Image> images() throws CriFailure;
   }

@@ -19,7 +19,6 @@ public final class LogReader implements AutoCloseable {
   /** The stream of the pending text, for a listener that separates streams. */
   private boolean isError;
 
-  /** Receives the log. */
   public interface Listener {
     /** Returns when the client is ready for the next piece. */
     void take(byte[] piece) throws InterruptedException;

@@ -81,7 +81,6 @@ final class LogText {
     return all;
   }
 
-  /** Whether the limit is reached. */
   boolean isFull() {
     return left == 0;
   }

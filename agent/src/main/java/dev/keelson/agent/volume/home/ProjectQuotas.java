@@ -29,7 +29,6 @@ record ProjectQuotas(Path volumes, Linux linux, Runner runner) {
   /** As in a disk image; empty files must not use up the disk's inodes. */
   private static final int BYTES_PER_INODE = 8192;
 
-  /** Runs a program. */
   interface Runner {
     void run(String... command) throws IOException, InterruptedException;
   }

@@ -20,6 +20,5 @@ public interface Surroundings {
 
   Path cgroup(Pod pod);
 
-  /** Opens a stream to the target of a transfer. */
   Link connect(Peer peer, String transfer) throws IOException;
 }

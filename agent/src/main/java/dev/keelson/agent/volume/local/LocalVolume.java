@@ -39,7 +39,6 @@ final class LocalVolume {
     return storageClass.name().equals(CLASS);
   }
 
-  /** Whether it is the default storage class. */
   static boolean isDefaultClass(StorageClass storageClass) {
     return storageClass.annotation(IS_DEFAULT).equals("true");
   }

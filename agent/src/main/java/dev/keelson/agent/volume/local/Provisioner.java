@@ -41,7 +41,6 @@ record Provisioner(ApiClient client, ApiClient reader, String node, Homes homes,
     }
   }
 
-  /** Creates the volume that a claim waits for. */
   void make(PersistentVolumeClaim claim) throws IOException, InterruptedException {
     if (!LocalVolume.isWanted(claim, node)) {
       return;

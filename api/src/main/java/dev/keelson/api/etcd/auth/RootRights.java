@@ -25,7 +25,6 @@ public final class RootRights {
     this.reads = reads;
   }
 
-  /** Whether authentication is enabled. */
   public boolean isAuthEnabled() {
     return accounts.now().enabled();
   }

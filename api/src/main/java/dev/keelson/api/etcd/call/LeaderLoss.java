@@ -40,7 +40,6 @@ public final class LeaderLoss {
     }
   }
 
-  /** Unregisters a stream that has ended. */
   public void remove(Runnable ended) {
     loop.post(() -> {
       streams.remove(ended);

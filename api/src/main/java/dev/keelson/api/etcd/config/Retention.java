@@ -12,7 +12,6 @@ public sealed interface Retention {
   /** Keeps the history that is younger than a duration. */
   record Period(Duration length) implements Retention {}
 
-  /** Keeps a number of the newest revisions. */
   record Revisions(long count) implements Retention {}
 
   /** In periodic mode a bare number means hours, as it always has. */

@@ -14,7 +14,6 @@ import java.util.Set;
  */
 public record TlsSettings(
     String prefix, Pair own, Pair asClient, Clients clients, int selfSignedYears, Dialect dialect) {
-  /** A certificate and its key. */
   public record Pair(String certificate, String key) {}
 
   /**

@@ -11,7 +11,6 @@ import java.util.List;
  * one, so a client cannot fill the memory with requests.
  */
 record Conversation(WebSocket socket, InProcessCall<?, ?> call, Reader reader) {
-  /** Reads the requests of one message. */
   @FunctionalInterface
   interface Reader {
     List<Message> read(byte[] message) throws StatusException;

@@ -133,7 +133,6 @@ record DiscoveryService(DiscoveryRegistry keys, String memberId) {
     return Stream.concat(some.stream(), more.stream()).sorted().toList();
   }
 
-  /** A request to the discovery service. */
   @FunctionalInterface
   private interface Question<T> {
     T ask() throws IOException, Refusal, DirectoryException;

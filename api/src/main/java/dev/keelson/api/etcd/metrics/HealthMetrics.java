@@ -14,7 +14,6 @@ public final class HealthMetrics {
   private final MetricVector last = new MetricVector(Family.Kind.GAUGE, "etcd_server_healthcheck",
       "The result of each kind of healthcheck.", "name", "type");
 
-  /** Counts a result of {@code /health}. */
   public void health(boolean healthy) {
     (healthy ? success : failures).increment();
   }

@@ -37,7 +37,6 @@ public final class WorkMetrics {
     return watches;
   }
 
-  /** Counts an applied command. */
   public void applied(Command command, Reply reply) {
     switch (reply) {
       case Reply.Put _, Reply.DeleteRange _, Reply.Range _, Reply.Txn _ -> read(reply);
@@ -57,7 +56,6 @@ public final class WorkMetrics {
     }
   }
 
-  /** Counts a range request. */
   public void ranged() {
     ranges.increment();
   }

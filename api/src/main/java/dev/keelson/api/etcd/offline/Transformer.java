@@ -24,7 +24,6 @@ import java.util.concurrent.FutureTask;
 record Transformer(String program) {
   private static final int MESSAGE_BYTES_MAX = 16 << 20;
 
-  /** Passes all nodes to a consumer. */
   @FunctionalInterface
   interface Nodes {
     void giveTo(V2Migration.NodeConsumer consumer) throws IOException;

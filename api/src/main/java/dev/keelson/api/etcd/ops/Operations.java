@@ -81,7 +81,6 @@ public final class Operations {
         checks, health, registry, backend, version, apis, web);
   }
 
-  /** Returns the page {@code /metrics}. */
   public CompletableFuture<byte[]> metrics() {
     return checks.page(registry);
   }

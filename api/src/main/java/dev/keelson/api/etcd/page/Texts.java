@@ -46,7 +46,6 @@ public final class Texts {
     call.respond(200, PLAIN, bytes(text), NO_SNIFF);
   }
 
-  /** Restricts a page to GET. */
   public static Page getOnly(Page page) {
     return call -> {
       if (call.method().equals("GET")) {

@@ -17,7 +17,6 @@ import org.jspecify.annotations.Nullable;
  * the call.
  */
 final class BlockingMethods {
-  /** The blocking implementation of a method. */
   @FunctionalInterface
   interface Work<Q, A> {
     /** Emits one response, or several if the method is a stream. */

@@ -84,7 +84,6 @@ public final class TreeService {
     hub.watch(sink, request);
   }
 
-  /** Returns the current v2 index. */
   public long index() {
     return tree.index();
   }

@@ -9,7 +9,6 @@ import java.util.function.Function;
 /** Checks whether a caller may watch a range. Called on event loops and on the hub's loop; must not block. */
 @FunctionalInterface
 public interface WatchAuthorizer {
-  /** Allows everything. */
   WatchAuthorizer ALL = (_, _) -> _ -> Optional.empty();
 
   /** Returns the check for one stream, which gives the reason why a range may not be watched, or empty. */

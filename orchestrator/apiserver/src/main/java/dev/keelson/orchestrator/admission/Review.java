@@ -75,7 +75,6 @@ public record Review(
       return is(type, "");
     }
 
-    /** Whether this is the given subresource of the resource. */
     public boolean is(ObjectType<?> type, String sub) {
       return subresource.equals(sub) && resource.group().equals(type.group())
           && resource.plural().equals(type.plural());

@@ -147,7 +147,6 @@ public final class Aggregator {
     return List.copyOf(registrations.values());
   }
 
-  /** Whether an aggregated server is registered for this group version. */
   public boolean has(GroupVersion version) {
     return find(version).isPresent();
   }

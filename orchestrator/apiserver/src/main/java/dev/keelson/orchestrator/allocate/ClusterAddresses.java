@@ -41,7 +41,6 @@ final class ClusterAddresses {
     return IpSyntax.parse(address).map(IpSyntax::text).orElse(address);
   }
 
-  /** Allocates the given address. */
   void take(IPFamily family, String address, ServiceName service, Mode mode) throws TakenException {
     if (!ranges.isFirst(address) && !isInRange(family, address, false) && !isInRange(family, address, true)) {
       throw new TakenException(ranges.hasServiceCidrs() && mode != Mode.DRY_RUN

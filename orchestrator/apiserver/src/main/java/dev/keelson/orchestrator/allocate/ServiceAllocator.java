@@ -77,7 +77,6 @@ public final class ServiceAllocator {
     return takePorts(service, firstPlan.apply(spec), new Taking(taken, List.of(), mode));
   }
 
-  /** Allocates for an update of a Service. */
   public Allocation update(Service service, Service stored, boolean dryRun) {
     return update(service, stored, dryRun ? dry : Mode.TAKE);
   }

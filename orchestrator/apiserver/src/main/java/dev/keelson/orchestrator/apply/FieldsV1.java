@@ -24,7 +24,6 @@ final class FieldsV1 {
 
   private FieldsV1() {}
 
-  /** The JSON is not valid FieldsV1. */
   static final class Malformed extends Exception {
     private static final long serialVersionUID = 1;
 

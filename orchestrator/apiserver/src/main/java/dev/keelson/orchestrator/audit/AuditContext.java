@@ -9,7 +9,6 @@ import dev.keelson.orchestrator.user.User;
  * off.
  */
 public class AuditContext {
-  /** The annotation with the authorizers' decision. */
   public static final String DECISION = "authorization.k8s.io/decision";
 
   private static final AuditContext NONE = new AuditContext();

@@ -8,7 +8,6 @@ import org.jspecify.annotations.Nullable;
 record Claims(Map<?, ?> fields) {
   static final String KUBERNETES = "kubernetes.io";
 
-  /** A reference to an object. */
   record Named(String name, String uid) {}
 
   static Claims of(@Nullable Object claim) {

@@ -39,7 +39,6 @@ public record Attributes(
     selected = Map.copyOf(selected);
   }
 
-  /** Returns the attributes of a request. */
   public static Attributes of(User user, RequestInfo request) {
     return request.target()
         .map(target -> new Attributes(user, request.verb(), target.version().group(), target.version().version(),
@@ -101,7 +100,6 @@ public record Attributes(
     return new Attributes(user, other, group, version, resource, subresource, namespace, name, path, selected);
   }
 
-  /** Returns the attributes for a non-resource path. */
   public static Attributes ofPath(User user, String verb, String path) {
     return new Attributes(user, verb, "", "", "", "", "", "", path, Map.of());
   }

@@ -11,7 +11,6 @@ import java.util.function.Supplier;
  * skips objects with {@code autoupdate: "false"}.
  */
 public final class Reconciliation {
-  /** What to do with an object. */
   public sealed interface Step {
     /** The object is up to date, or excluded from updates. */
     record Keep() implements Step {}

@@ -14,7 +14,6 @@ import org.jspecify.annotations.Nullable;
  * more events of the same revision follow.
  */
 public final class Change implements WatchItem {
-  /** Kubernetes' event types. */
   public enum Type {
     ADDED,
     MODIFIED,

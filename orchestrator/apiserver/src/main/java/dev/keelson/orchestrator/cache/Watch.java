@@ -75,7 +75,6 @@ public final class Watch implements AutoCloseable {
     return List.of();
   }
 
-  /** Whether {@link #next} has initial events left to return. */
   public boolean hasInitialEvents() {
     return state.hasNext();
   }

@@ -120,7 +120,6 @@ public final class WatchCache implements AutoCloseable {
     }).orElse(0L);
   }
 
-  /** Returns the number of open watches. */
   public int watchers() {
     return feed.watchers();
   }

@@ -37,7 +37,6 @@ public final class ResourceCatalog implements Endpoints.Catalog, Forms, AutoClos
   private final InstantSource clock;
   private final AtomicReference<Snapshot> snapshot;
 
-  /** A snapshot of the served resources. */
   record Snapshot(Registry registry, Map<Resource, Served> served, CountDownLatch replaced) {
     Snapshot(Registry registry, Map<Resource, Served> served) {
       this(registry, served, new CountDownLatch(1));

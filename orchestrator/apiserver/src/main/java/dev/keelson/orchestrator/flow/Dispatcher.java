@@ -31,7 +31,6 @@ public final class Dispatcher {
     share();
   }
 
-  /** Adds or changes a level. */
   public synchronized void put(PriorityLevelConfiguration object) {
     var spec = LevelSpec.of(object.spec());
     var level = levels.computeIfAbsent(object.name(), name -> new Level(name, spec));

@@ -77,7 +77,6 @@ record FlowMatcher(String name, String uid, int precedence, String level, String
     }
   }
 
-  /** Matches resource requests. */
   record Resources(
       Set<String> verbs, Set<String> groups, Set<String> resources, boolean cluster, Set<String> namespaces) {
     static Resources of(ResourcePolicyRule rule) {

@@ -27,7 +27,6 @@ public record HistoryLog(ObjectStore store) {
   /** Pages are large, because records are small and the store counts the remaining keys for each page. */
   private static final int PAGE_ROWS = 5_000;
 
-  /** A change in the store. */
   public record Entry(HistoryKey key, ChangeRecord change) {}
 
   /** Visits, oldest first, the readable entries since {@code fromMillis} whose key matches. */

@@ -30,7 +30,6 @@ public record HistorySettings(Duration retention, long bytesMax, Set<Churn> incl
     return retention.isPositive() && bytesMax > 0;
   }
 
-  /** Whether changes of this resource are recorded. */
   public boolean covers(Resource resource) {
     if (resource.has(Trait.HOUR)) {
       return included.contains(Churn.EVENTS);

@@ -74,7 +74,6 @@ public record BuiltInKind(
     return of(resource.group(), resource.kind());
   }
 
-  /** Applies the defaults of the given version. */
   public void fillIn(String version, ObjectNode object) {
     for (var other : others) {
       if (other.version.equals(new GroupVersion(group, version))) {

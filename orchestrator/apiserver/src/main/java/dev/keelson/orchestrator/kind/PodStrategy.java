@@ -53,7 +53,6 @@ final class PodStrategy {
     OffPodFeatures.dropOfStatus(status, before, release);
   }
 
-  /** Applies the defaults that depend on the release. */
   static void defaults(Pod pod, Release release) {
     var status = pod.editStatus();
     if (release.atLeast(Release.V1_33)) {

@@ -46,7 +46,6 @@ public final class ResourceMetrics {
     this.summaries = summaries;
   }
 
-  /** The entry for discovery. */
   public static AggregatedVersion discovery() {
     var document = APIResourceList.empty()
         .setKind("APIResourceList").setApiVersion("v1").setGroupVersion(VERSION.toString());
@@ -57,7 +56,6 @@ public final class ResourceMetrics {
     return new AggregatedVersion(VERSION, PRIORITY, document.tree());
   }
 
-  /** Handles a request for a resource of this group. */
   public void answer(ApiCall call) {
     var target = call.target();
     Function<ApiObject, String> node = switch (target.resource()) {

@@ -23,7 +23,6 @@ record Slot(Shape shape, PatchStrategy strategy) {
     };
   }
 
-  /** Returns the shape of the list's items. */
   Shape items() {
     return shape instanceof ListShape list ? list.items() : AnyShape.ANY;
   }

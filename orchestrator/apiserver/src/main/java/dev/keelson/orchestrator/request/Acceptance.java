@@ -24,7 +24,6 @@ public record Acceptance(Encoding encoding, Form form, boolean pretty) {
 
   private static final Memo<List<Acceptance>> OFFERS = new Memo<>(Acceptance::offers);
 
-  /** The media types of responses. */
   public enum Encoding {
     JSON,
     YAML,

@@ -49,7 +49,6 @@ public final class Custom {
     return version.served();
   }
 
-  /** Whether objects are stored in this version. */
   public boolean isStorage() {
     return version.storage();
   }
@@ -100,7 +99,6 @@ public final class Custom {
     return version.selectableFields().stream().map(SelectableField::jsonPath).toList();
   }
 
-  /** The warning for a deprecated version. */
   public Optional<String> deprecation() {
     return version.deprecated() ? version.deprecationWarning() : Optional.empty();
   }

@@ -28,7 +28,6 @@ public record Resource(
     traits = Set.copyOf(traits);
   }
 
-  /** Returns the schema of its objects. */
   public StructShape shape() {
     return form.get();
   }
@@ -49,7 +48,6 @@ public record Resource(
     return custom.isPresent();
   }
 
-  /** The kind of its lists. */
   public String listKind() {
     return custom.map(Custom::listKind).orElseGet(() -> kind() + "List");
   }
@@ -62,7 +60,6 @@ public record Resource(
     return traits.contains(trait);
   }
 
-  /** Whether it has this subresource. */
   public boolean has(String subresource) {
     return subresources.contains(subresource);
   }

@@ -31,7 +31,6 @@ final class LocalCall implements InProcessCall {
   private final CompletableFuture<Integer> status = new CompletableFuture<>();
   private volatile Optional<ChangeStream> changes = Optional.empty();
 
-  /** Receives the response body. */
   interface Sink extends AnswerStream {
     /** Writes a document as the whole body. */
     default void write(ObjectNode document) {

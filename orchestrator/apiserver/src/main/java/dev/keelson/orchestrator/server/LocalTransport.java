@@ -84,7 +84,6 @@ final class LocalTransport implements Transport {
     return new Unreachable("interrupted", ending);
   }
 
-  /** Collects a response. */
   private static final class WholeBody implements LocalCall.Sink {
     private final ByteArrayOutputStream bytes = new ByteArrayOutputStream(0);
     private Optional<ObjectNode> document = Optional.empty();

@@ -72,7 +72,6 @@ public interface ObjectStore extends AutoCloseable {
 
   PageAnswer page(PageQuery query);
 
-  /** Counts the keys that begin with {@code prefix}. */
   long count(String prefix);
 
   /** Returns the store's revision, which is at least that of any change acknowledged before the call. Cheap. */

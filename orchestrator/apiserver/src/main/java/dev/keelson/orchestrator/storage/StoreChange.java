@@ -20,7 +20,6 @@ public sealed interface StoreChange {
   /** The connection to the store is lost. The reader may watch again from its last revision. */
   record Broken(String why) implements StoreChange {}
 
-  /** One change of one object. */
   sealed interface Event {
     String key();
 
@@ -40,6 +39,5 @@ public sealed interface StoreChange {
     }
   }
 
-  /** The deletion of an object. */
   record Deletion(String key, long revision) implements Event {}
 }

@@ -27,7 +27,6 @@ public final class Scaling {
 
   private Scaling() {}
 
-  /** Returns the Scale of an object of a built-in kind. */
   public static Scale of(ApiObject object) {
     var set = ReplicaSet.of(object.json());
     return of(object, set.spec().replicas().orElse(0), set.status().replicas(), selector(object));

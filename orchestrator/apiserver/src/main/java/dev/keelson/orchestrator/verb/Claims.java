@@ -22,6 +22,5 @@ public interface Claims {
     return Optional.empty();
   }
 
-  /** Releases the allocations of a deleted object. */
   void release(Resource resource, ObjectNode object);
 }

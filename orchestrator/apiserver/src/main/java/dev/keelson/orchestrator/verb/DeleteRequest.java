@@ -26,7 +26,6 @@ public record DeleteRequest(
     Optional<String> uid,
     Optional<String> resourceVersion,
     ObjectNode given) {
-  /** The propagation policy for dependents. */
   public enum Propagation {
     BACKGROUND,
     FOREGROUND,

@@ -12,7 +12,6 @@ import java.util.function.Supplier;
 
 /** The kind-specific steps of a write: defaults, strategy, validation and warnings, for the storage version. */
 public interface Kinds {
-  /** Applies the defaults. */
   void defaults(Resource resource, ObjectNode object);
 
   /** Applies the defaults after a server-side apply, where the applier manages a null like any other value. */
@@ -53,6 +52,5 @@ public interface Kinds {
   /** Reports what is valid but probably a mistake. The old object is missing when the object is created. */
   default void warn(Resource resource, ObjectNode object, JsonNode old, Consumer<String> warnings) {}
 
-  /** Reports warnings for a valid write of the status. */
   default void warnOfStatus(Resource resource, ObjectNode object, Consumer<String> warnings) {}
 }

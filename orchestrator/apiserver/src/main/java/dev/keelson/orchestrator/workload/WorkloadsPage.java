@@ -39,7 +39,6 @@ public final class WorkloadsPage {
   private final Map<Entry, Optional<Finding>> known = Collections.synchronizedMap(new WeakHashMap<>());
   private volatile Optional<BiFunction<User, String, ObjectNode>> diagnosis = Optional.empty();
 
-  /** Reads the watch caches. */
   @FunctionalInterface
   public interface Caches {
     /** Returns the objects of a namespace, or of all if it is empty. Empty for a resource that is not served. */

@@ -14,7 +14,6 @@ public final class Budget {
     this.left = units;
   }
 
-  /** Whether the budget has been exceeded. */
   public boolean isSpent() {
     return left < 0;
   }

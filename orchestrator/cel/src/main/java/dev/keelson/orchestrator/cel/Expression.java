@@ -10,7 +10,6 @@ public final class Expression {
   private final String text;
   private final Program program;
 
-  /** The executable form of the expression. */
   @FunctionalInterface
   interface Program {
     Object run(Map<String, ?> variables, Meter meter) throws CelEvaluationException;
@@ -54,7 +53,6 @@ public final class Expression {
     return Boolean.TRUE.equals(evaluate(variables, budget));
   }
 
-  /** Whether the variable is in the text. */
   public boolean mentions(String variable) {
     return Pattern.compile("\\b" + Pattern.quote(variable) + "\\b").matcher(text).find();
   }

@@ -64,7 +64,6 @@ public interface Transport {
     }
   }
 
-  /** A completely read response. */
   final class Answer {
     private final int status;
     private final byte[] body;

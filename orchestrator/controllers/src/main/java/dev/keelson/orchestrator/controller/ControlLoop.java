@@ -63,7 +63,6 @@ public final class ControlLoop implements AutoCloseable {
     return loop;
   }
 
-  /** Returns the number of queued keys. */
   public int depth() {
     return queue.depth();
   }

@@ -52,7 +52,6 @@ public final class ProtoScalars {
     };
   }
 
-  /** Whether the field is a packed repeated field. */
   static boolean isPacked(ScalarShape shape, ProtoCursor cursor) {
     return cursor.is(ProtoCursor.LENGTH)
         && (shape == ScalarShape.INT32 || shape == ScalarShape.INT64 || shape == ScalarShape.BOOL);

@@ -51,7 +51,6 @@ final class TokenReader {
     this.scalars = new ScalarReader(tokens, this::mismatch, findings);
   }
 
-  /** Reads the struct that starts at the current token. */
   ObjectNode struct(StructShape shape) throws IOException {
     var values = new JsonNode[shape.fields().size()];
     var others = shape.isCustom() ? NODES.objectNode() : null;

@@ -8,7 +8,7 @@ import dev.keelson.orchestrator.types.core.v1.NodeSystemInfo;
  * the agents of other nodes, through a Service that a controller maintains.
  */
 public final class KubeletNodes {
-  /** The name of that Service, in kube-system. */
+  /** The name of the Service in kube-system through which pods reach the agents' DNS servers. */
   public static final String DNS_SERVICE = "node-dns";
   /** The port of an agent's DNS server. Not 53, which must stay free for dnsmasq and the like. */
   public static final int DNS_PORT = 10_253;

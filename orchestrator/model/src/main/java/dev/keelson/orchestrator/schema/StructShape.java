@@ -45,7 +45,6 @@ public final class StructShape implements Shape {
     this.origin = origin;
   }
 
-  /** Whether it is part of a custom resource. */
   public boolean isCustom() {
     return origin != Origin.GO;
   }

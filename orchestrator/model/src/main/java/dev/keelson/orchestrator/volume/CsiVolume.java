@@ -103,7 +103,6 @@ public record CsiVolume(String name, PersistentVolumeSpec volumeSpec, Origin ori
     return NAME_PREFIX + driver + "^" + handle;
   }
 
-  /** The name of its VolumeAttachment for a node. */
   public String attachmentName(String node) {
     return attachmentName(driver(), handle(), node);
   }

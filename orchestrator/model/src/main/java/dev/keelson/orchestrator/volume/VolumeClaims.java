@@ -20,7 +20,6 @@ public final class VolumeClaims {
     return Optional.of(volume.persistentVolumeClaim().claimName()).filter(name -> !name.isEmpty());
   }
 
-  /** The claims of all volumes of a pod. */
   public static List<ObjectKey> usedBy(Pod pod) {
     return pod.spec().volumes().stream().flatMap(volume -> nameIn(pod, volume).stream())
         .map(name -> new ObjectKey(pod.namespace(), name)).toList();

@@ -149,7 +149,6 @@ public final class Keys {
     throw new IOException(source + ": not an RSA, ECDSA or Ed25519 key");
   }
 
-  /** Whether the keys form a pair. */
   static boolean belongTogether(PrivateKey priv, PublicKey pub) {
     try {
       var algorithm = switch (priv.getAlgorithm()) {

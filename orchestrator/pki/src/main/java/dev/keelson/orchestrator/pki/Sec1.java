@@ -23,7 +23,7 @@ final class Sec1 {
 
   private static final int BYTES = HEAD.length + NUMBER_BYTES + CURVE.length + POINT_BYTES;
 
-  /** What PKCS #8 has before the same bytes. */
+  /** The prefix that turns a SEC 1 key into a PKCS #8 key. */
   private static final byte[] PKCS8_HEAD =
       HexFormat.of().parseHex("308193020100301306072a8648ce3d020106082a8648ce3d0301070479");
 

@@ -31,7 +31,6 @@ public record SigningRequest(
     String commonName, List<String> organizations, ServingNames names, CertificateForm.Others others, PublicKey key) {
   private static final String PEM_TYPE = "CERTIFICATE REQUEST";
 
-  /** Collects the alternative names of a request. */
   private static final class Names {
     private final List<String> hosts = new ArrayList<>();
     private final List<InetAddress> addresses = new ArrayList<>();

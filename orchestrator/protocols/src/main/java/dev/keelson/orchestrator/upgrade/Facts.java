@@ -17,7 +17,6 @@ public record Facts(String machine, Installed installed, String obstacle, boolea
   /** A machine with this file refuses all orders. */
   public static final String SWITCH = "/etc/keelson/no-upgrade";
 
-  /** The progress of an order. */
   public enum State {
     NONE,
     STAGING,

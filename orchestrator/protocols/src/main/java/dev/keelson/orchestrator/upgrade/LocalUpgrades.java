@@ -37,7 +37,6 @@ public final class LocalUpgrades implements AutoCloseable {
   private final Worker worker = Workers.SYSTEM.named("upgrade").onPlatformThread()
       .onFailure(broken -> LOG.error("Failed to follow an upgrade order", broken)).build(this::followNext);
 
-  /** Downloads the package of an order. */
   @FunctionalInterface
   public interface Fetch {
     void to(SharedFile file, Path target) throws IOException, InterruptedException;

@@ -32,7 +32,6 @@ final class ClaimWriter {
   private final ApiClient client;
   private final InstantSource clock;
 
-  /** The result of writing a reservation. */
   enum Outcome {
     WRITTEN,
     REFUSED,

@@ -16,7 +16,6 @@ import java.util.concurrent.locks.ReentrantLock;
  * <p>Its size is limited: each object is in it once, however often it changes, and each request returns once.
  */
 final class Inbox {
-  /** A change or a result to process. */
   sealed interface Item {
     record Pod(ObjectKey key) implements Item {}
 

@@ -60,7 +60,6 @@ public final class LiveScheduler implements AutoCloseable {
   private final Lister<Pod> pods;
   private final Worker worker;
 
-  /** The services that the scheduler uses. */
   public record Dependencies(ApiClient client, EventRecorder events, InstantSource clock, RandomGenerator random,
       SchedulerMetrics metrics) {}
 

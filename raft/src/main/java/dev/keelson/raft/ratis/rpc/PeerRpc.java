@@ -60,7 +60,6 @@ public final class PeerRpc implements RaftServerRpc {
   private final AtomicBoolean started = new AtomicBoolean();
   private final AppendConfirmations confirmations = new AppendConfirmations();
 
-  /** The dependencies that a replica provides. */
   public record Parts(
       Links links, PeerListener peerListener, List<SocketAddress> listen, Appenders appenders, FollowerSteps steps,
       WatcherReport watchers, ApplyBacklog backlog, BlankMemberCheck blankMember, OldCopyCheck oldCopy,

@@ -67,7 +67,6 @@ public final class MessageReservation {
     }
   }
 
-  /** Records that the service has received the message. */
   void delivered() {
     coveredBytes = 0;
     if (!untilAnswered) {

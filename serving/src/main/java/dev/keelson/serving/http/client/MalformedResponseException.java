@@ -13,7 +13,6 @@ public final class MalformedResponseException extends IOException {
     this.line = line;
   }
 
-  /** The line that was rejected. */
   public String line() {
     return line;
   }

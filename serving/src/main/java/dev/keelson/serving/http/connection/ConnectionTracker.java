@@ -77,7 +77,6 @@ public final class ConnectionTracker {
     return toClose;
   }
 
-  /** Records that a connection has sent its first request. */
   synchronized void firstRequest(TrackedConnection connection) {
     forget(connection.channel());
     if (connection.channel().isOpen()) {

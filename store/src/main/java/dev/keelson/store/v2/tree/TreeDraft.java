@@ -44,7 +44,6 @@ final class TreeDraft {
     return index;
   }
 
-  /** The index of the change that is being made. */
   long nextIndex() {
     return index + 1;
   }

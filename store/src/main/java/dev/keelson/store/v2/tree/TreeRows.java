@@ -19,7 +19,6 @@ final class TreeRows {
   private final TreeMap<Bytes, Optional<byte[]>> touched = new TreeMap<>();
   private final List<Erased> erased = new ArrayList<>();
 
-  /** Receives the rows of a walk. */
   @FunctionalInterface
   interface Step {
     /** May change rows; the walk does not see that. Returns false to end the walk. */

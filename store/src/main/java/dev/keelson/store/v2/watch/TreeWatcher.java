@@ -12,7 +12,6 @@ public final class TreeWatcher {
   private boolean notified;
   private boolean ended;
 
-  /** The result of {@link #next}. */
   public sealed interface Next {
     record Event(TreeEvent event) implements Next {}
 

@@ -13,7 +13,6 @@ final class AuthRefusal extends RuntimeException {
     this.status = status;
   }
 
-  /** Returns the HTTP status. */
   int status() {
     return status;
   }

@@ -6,7 +6,6 @@ import dev.keelson.store.v2.watch.TreeWatchRequest;
 
 /** The operation that a request to {@code /v2/keys} asks for. */
 sealed interface KeysRequest {
-  /** A valid request, which is passed to the tree. */
   sealed interface Valid extends KeysRequest {
     /** Whether {@code recursive=true} was given. Permissions depend on it, whatever the method. */
     boolean recursive();
@@ -26,6 +25,5 @@ sealed interface KeysRequest {
   /** PUT, POST and DELETE. With {@code silent}, the response omits the nodes. */
   record Write(TreeCommand command, boolean recursive, boolean silent) implements Valid {}
 
-  /** An invalid request. */
   record Refused(KeysError error) implements KeysRequest {}
 }

@@ -32,7 +32,6 @@ final class MountableSecrets {
     return YES.contains(account.annotation(ENFORCED));
   }
 
-  /** Checks every secret that a new pod references. */
   static void check(Review review, ServiceAccount account, PodSpec spec) {
     if (isEnforced(account)) {
       var mountable = new MountableSecrets(review, account);
@@ -43,7 +42,6 @@ final class MountableSecrets {
     }
   }
 
-  /** Checks the secrets that ephemeral containers reference. */
   static void checkEphemeral(Review review, ServiceAccount account, PodSpec spec) {
     if (isEnforced(account)) {
       new MountableSecrets(review, account).containers("ephemeral container",

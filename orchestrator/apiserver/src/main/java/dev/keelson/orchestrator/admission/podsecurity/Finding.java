@@ -16,7 +16,6 @@ record Finding(String reason, String detail) {
     return Optional.of(new Finding(reason, detail));
   }
 
-  /** Formats the findings for an error or a warning. */
   static String text(List<Finding> findings) {
     return findings.stream()
         .map(each -> each.reason + (each.detail.isEmpty() ? "" : " (" + each.detail + ")"))

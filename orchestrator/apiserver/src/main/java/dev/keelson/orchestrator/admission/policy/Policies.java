@@ -37,7 +37,6 @@ public final class Policies implements Checker {
     this.authorizer = authorizer;
   }
 
-  /** Adds or replaces a policy. */
   public void put(ValidatingAdmissionPolicy policy) {
     policies.put(policy.name(), Policy.of(policy));
   }

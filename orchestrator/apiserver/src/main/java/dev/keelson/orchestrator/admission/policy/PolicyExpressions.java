@@ -43,7 +43,6 @@ public final class PolicyExpressions {
     return expressions.errors;
   }
 
-  /** Validates the expressions of a MutatingAdmissionPolicy. */
   public static List<FieldError> ofMutating(
       MutatingAdmissionPolicy policy, MutatingAdmissionPolicy old, Release release) {
     var expressions = new PolicyExpressions();

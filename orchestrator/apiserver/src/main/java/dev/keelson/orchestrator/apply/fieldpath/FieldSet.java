@@ -48,7 +48,6 @@ public final class FieldSet {
     return new FieldSet(entries);
   }
 
-  /** Returns a set with one path. */
   public static FieldSet path(PathElement... path) {
     var set = EMPTY;
     for (var i = path.length - 1; i >= 0; i--) {

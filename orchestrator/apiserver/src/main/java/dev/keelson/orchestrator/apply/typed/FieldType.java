@@ -31,7 +31,6 @@ public record FieldType(Shape shape, boolean atomic, JsonNode always) {
     return new FieldType(shape, isAtomic(shape), MissingNode.getInstance());
   }
 
-  /** Returns the type of a member of this struct or map. */
   public FieldType member(String name) {
     return switch (shape) {
       case StructShape struct -> struct.field(name).map(field -> of(field, struct.isCustom())).orElse(ANY);
@@ -40,7 +39,6 @@ public record FieldType(Shape shape, boolean atomic, JsonNode always) {
     };
   }
 
-  /** Returns the type of this list's items. */
   public FieldType item() {
     return shape instanceof ListShape list ? of(list.items()) : ANY;
   }

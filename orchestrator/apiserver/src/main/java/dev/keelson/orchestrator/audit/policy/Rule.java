@@ -9,7 +9,6 @@ record Rule(
     Recording recording, List<String> users, List<String> userGroups, List<String> verbs,
     List<GroupResources> resources, List<String> namespaces, List<String> nonResourceUrls) {
 
-  /** Resources of one API group. */
   record GroupResources(String group, List<String> resources, List<String> names) {
     boolean matches(Attributes request) {
       return group.equals(request.group()) && allows(names, request.name())

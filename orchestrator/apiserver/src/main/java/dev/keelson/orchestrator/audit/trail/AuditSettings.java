@@ -15,7 +15,6 @@ public record AuditSettings(Optional<AuditPolicy> policy, List<Destination> dest
   /** A backend that is not open yet. */
   public record Destination(Opener backend, SinkSettings sink) {}
 
-  /** Opens a backend. */
   @FunctionalInterface
   public interface Opener {
     Backend open(InstantSource clock) throws IOException;

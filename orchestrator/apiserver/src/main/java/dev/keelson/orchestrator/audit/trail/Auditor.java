@@ -40,7 +40,6 @@ public final class Auditor implements AutoCloseable {
     this.random = random;
   }
 
-  /** Opens the backends. */
   public static Auditor open(AuditSettings settings, InstantSource clock, RandomGenerator random) throws IOException {
     var auditor = new Auditor(settings.policy(), clock, random);
     try {

@@ -8,9 +8,7 @@ public sealed interface ReadPoint {
   /** The cached state, however old ({@code resourceVersion=0}). */
   record Any() implements ReadPoint {}
 
-  /** A state at {@code revision} or later. */
   record NotBefore(long revision) implements ReadPoint {}
 
-  /** Exactly as of {@code revision}. */
   record Exactly(long revision) implements ReadPoint {}
 }

@@ -11,7 +11,6 @@ import java.time.Duration;
 public record WatchQuery(Start start, Duration timeout, boolean bookmarks) {
   /** Where a watch begins. */
   public sealed interface Start {
-    /** Starts with the first change after {@code revision}. */
     record After(long revision) implements Start {}
 
     /**

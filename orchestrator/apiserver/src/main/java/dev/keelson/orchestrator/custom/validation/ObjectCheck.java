@@ -32,7 +32,6 @@ public final class ObjectCheck {
     return withRules(form.errors(object, old), object, old);
   }
 
-  /** Validates a write to the status subresource. */
   public List<FieldError> statusErrors(JsonNode object, JsonNode old) {
     return withRules(form.statusErrors(object, old), object, old);
   }

@@ -48,7 +48,6 @@ final class RuleTexts {
     }
   }
 
-  /** Checks that {@code fieldPath} names a field of the schema that has the rule. */
   static void checkTarget(ValidationRuleField rule, JSONSchemaPropsField schema) {
     var path = rule.fieldPath();
     try {

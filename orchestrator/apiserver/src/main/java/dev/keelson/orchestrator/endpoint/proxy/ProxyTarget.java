@@ -6,7 +6,7 @@ import dev.keelson.orchestrator.call.ApiCall;
 public final class ProxyTarget {
   /** The slashes in {@code /api/v1/nodes/NAME/proxy}, and in its old form {@code /api/v1/proxy/nodes/NAME}. */
   private static final int SLASHES = 5;
-  /** The slashes in such a path with {@code /namespaces/NAMESPACE}. */
+  /** The number of slashes in a proxy path that includes {@code /namespaces/NAMESPACE}. */
   private static final int SLASHES_IN_NAMESPACE = 7;
 
   private ProxyTarget() {}

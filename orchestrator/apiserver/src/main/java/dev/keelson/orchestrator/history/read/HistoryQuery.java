@@ -26,7 +26,6 @@ import java.util.function.Predicate;
 
 /** Queries the history on behalf of a user. Throws {@code Refusal}. One request's thread uses an instance. */
 final class HistoryQuery {
-  /** The maximum number of versions in one response. */
   static final int VERSIONS_MAX = 5_000;
 
   private static final Comparator<Version> NEWEST_FIRST = Comparator.comparingLong(Version::revision).reversed();

@@ -30,7 +30,6 @@ final class PastState {
     this.currentMax = currentMax;
   }
 
-  /** Adds an object that exists now. */
   void add(ObjectName object, Summary summary) {
     if (summary.created() * 1000 <= millis) {
       current.put(object, summary);

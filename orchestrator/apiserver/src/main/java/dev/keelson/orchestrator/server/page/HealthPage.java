@@ -16,7 +16,6 @@ public final class HealthPage implements Page {
   private final String path;
   private final List<Check> checks;
 
-  /** A named health check. */
   public record Check(String name, Probe probe) {}
 
   /** Tests whether a component is healthy; may block briefly. */

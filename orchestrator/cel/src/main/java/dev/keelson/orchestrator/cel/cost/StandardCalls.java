@@ -10,7 +10,6 @@ final class StandardCalls {
 
   private StandardCalls() {}
 
-  /** @param overload the ID of the overload */
   static Estimate of(String overload, Call call) {
     return switch (overload) {
       case "string_to_bytes" -> Estimate.of(call.size(0).times(CHARACTER),

@@ -69,7 +69,6 @@ public record Declared(
     return new Declared(type, 0, least, fields, Optional.empty());
   }
 
-  /** Returns the optional of this type. */
   public Declared optional() {
     return simple(OptionalType.create(type), 0, 1);
   }

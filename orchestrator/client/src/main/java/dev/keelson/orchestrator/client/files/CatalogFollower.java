@@ -26,7 +26,6 @@ import org.slf4j.LoggerFactory;
  * <p>The worker "file catalog" watches, and posts each catalog to the worker "shared files", which runs the passes.
  */
 public final class CatalogFollower implements AutoCloseable {
-  /** The backoff for failed passes. */
   public static final Backoff RETRY = new Backoff(Duration.ofSeconds(1), Duration.ofMinutes(5));
 
   private static final Logger LOG = LoggerFactory.getLogger(CatalogFollower.class);

@@ -20,7 +20,6 @@ public final class DiskReserve {
     require(directory, bytes, 0);
   }
 
-  /** Checks the space with a reserve of at least {@code reserveMin} bytes. */
   public static void require(Path directory, long bytes, long reserveMin) throws IOException {
     long free = directory.toFile().getUsableSpace();
     long reserve = Math.max(reserveMin, of(directory));

@@ -40,7 +40,6 @@ public interface Indexer {
     return all().stream().anyMatch(object -> ApiObject.of(object).uid().equals(uid));
   }
 
-  /** Returns the objects whose controller reference has this UID. */
   List<ObjectNode> controlledBy(String ownerUid);
 
   /** Returns the objects with any owner reference to this UID. */

@@ -81,7 +81,6 @@ public final class JoinTokens {
     return "jws-kubeconfig-" + id;
   }
 
-  /** Invalidates the token with that id. */
   public void revoke(String id) {
     client.deleteIfThere(Secret.TYPE, new ObjectKey("kube-system", secretName(id)), Deletion.usual());
   }

@@ -7,10 +7,8 @@ public sealed interface Access {
   /** Access to an object of the core group. */
   record ToObject(String verb, String resource, String subresource, String name) implements Access {}
 
-  /** Access to a non-resource URL. */
   record ToPath(String verb, String path) implements Access {}
 
-  /** Adds it to the {@code spec} of a review. */
   default void addTo(SubjectAccessReviewSpec spec) {
     switch (this) {
       case ToObject(var verb, var resource, var subresource, var name) -> spec.editResourceAttributes()

@@ -37,7 +37,6 @@ final class AutoscalerSync {
     this.now = context.clock().instant();
   }
 
-  /** The desired number of replicas, and its reason. */
   private record Desired(int replicas, String reason) {}
 
   void run() {

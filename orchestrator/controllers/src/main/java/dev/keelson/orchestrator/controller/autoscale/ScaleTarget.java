@@ -37,7 +37,6 @@ record ScaleTarget(ResourceType type, ObjectKey key, Scale scale) {
     return scale.status().selector();
   }
 
-  /** Returns the pods that match the selector. */
   List<Pod> pods(Lister<Pod> all) {
     var selected = LabelSelector.parse(selector());
     return all.inNamespace(key.namespace()).stream()

@@ -17,7 +17,6 @@ record Tolerance(double down, double up) {
     return rules.tolerance().map(tolerance -> tolerance.amount().doubleValue()).orElse(usual);
   }
 
-  /** Whether this ratio of the metric to its target is within the tolerance. */
   boolean admits(double ratio) {
     return 1 - down <= ratio && ratio <= 1 + up;
   }

@@ -17,6 +17,5 @@ sealed interface ClaimStep {
   /** A provisioner creates its volume. */
   record Provision(String provisioner) implements ClaimStep {}
 
-  /** The claim has lost its volume. */
   record Lose(String reason, String message) implements ClaimStep {}
 }

@@ -16,7 +16,6 @@ final class JobCreation {
 
   private JobCreation() {}
 
-  /** Builds the job for a scheduled time. */
   static Job job(CronJob cronJob, Instant time) {
     var template = cronJob.spec().jobTemplate();
     var metadata = ObjectMeta.empty()

@@ -17,7 +17,6 @@ sealed interface Timetable {
   /** The next time after this one; empty if there is none within years, as on the 31st of February. */
   Optional<Instant> next(Instant after);
 
-  /** A cron expression in a time zone. */
   record Calendar(CronSchedule schedule, ZoneId zone) implements Timetable {
     @Override
     public Optional<Instant> next(Instant after) {

@@ -17,7 +17,6 @@ final class Sets {
 
   private Sets() {}
 
-  /** Returns the desired number of pods. */
   static int replicas(ReplicaSet set) {
     return set.spec().replicas().orElse(1);
   }

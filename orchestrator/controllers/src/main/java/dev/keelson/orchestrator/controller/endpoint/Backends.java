@@ -29,7 +29,6 @@ final class Backends {
         .sorted(Comparator.comparing(Pod::name)).toList();
   }
 
-  /** Returns the services that select the pod. */
   static Stream<ObjectKey> servicesOf(Pod pod, Lister<Service> services) {
     return services.selecting(pod.namespace(), pod.metadata().labels()).stream().filter(Backends::isSelecting)
         .map(ObjectKey::of);

@@ -20,7 +20,6 @@ final class Graph {
   /** The maximum waiting time for a kind that cannot be listed. */
   private static final long LISTING_SECONDS_MAX = 10;
 
-  /** An object and its resource. */
   record Member(ResourceType type, ApiObject object) {
     ObjectKey key() {
       return Item.of(type, object).key();

@@ -23,6 +23,5 @@ sealed interface Step {
    */
   record DeleteInForeground(boolean unblock) implements Step {}
 
-  /** The propagation policy of a deletion. */
   enum Policy { BACKGROUND, FOREGROUND, ORPHAN }
 }

@@ -25,7 +25,6 @@ public final class RevisionData {
     return Trees.sorted(StatefulSet.empty().setSpec(StatefulSetSpec.empty().setTemplate(written)).json());
   }
 
-  /** Decodes the template of a revision. */
   public static PodTemplateSpec template(ControllerRevision revision) {
     var template = StatefulSet.of(revision.data()).spec().template().copy();
     template.tree().remove(DIRECTIVE);

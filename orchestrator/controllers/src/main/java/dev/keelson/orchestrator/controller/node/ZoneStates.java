@@ -76,7 +76,6 @@ record ZoneStates(Map<String, Zone> byName, Instant at) {
     };
   }
 
-  /** Returns the name of the node's zone. */
   static String name(Node node) {
     var region = node.label("topology.kubernetes.io/region");
     var zone = node.label("topology.kubernetes.io/zone");

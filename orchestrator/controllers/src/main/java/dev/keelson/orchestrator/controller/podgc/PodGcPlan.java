@@ -23,7 +23,6 @@ final class PodGcPlan {
     return ended.subList(0, Math.max(0, ended.size() - endedMax));
   }
 
-  /** Returns the pods of deleted nodes. */
   static List<Pod> orphaned(Collection<Pod> pods, Set<String> goneNodes) {
     return pods.stream().filter(pod -> goneNodes.contains(pod.spec().nodeName())).toList();
   }

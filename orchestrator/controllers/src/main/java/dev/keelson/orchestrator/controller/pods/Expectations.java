@@ -71,7 +71,6 @@ public final class Expectations {
     }
   }
 
-  /** Expects a created child to appear in the cache. */
   public void created(ObjectKey owner, ApiObject child) {
     expect(owner, child, Kind.CREATED);
   }
@@ -121,7 +120,6 @@ public final class Expectations {
     return byOwner.computeIfAbsent(owner, _ -> new Pending());
   }
 
-  /** Drops the expectations of a deleted owner. */
   public void forget(ObjectKey owner) {
     byOwner.remove(owner);
   }

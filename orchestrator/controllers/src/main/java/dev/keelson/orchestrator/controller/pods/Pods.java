@@ -27,7 +27,6 @@ public final class Pods {
     return pod.status().condition("Ready").filter(PodCondition::isTrue).flatMap(PodCondition::lastTransitionTime);
   }
 
-  /** Whether the pod has been ready for {@code minReadySeconds}. */
   public static boolean isAvailable(Pod pod, long minReadySeconds, Instant now) {
     return isReady(pod) && (minReadySeconds == 0
         || readySince(pod).map(since -> !since.plusSeconds(minReadySeconds).isAfter(now)).orElse(false));

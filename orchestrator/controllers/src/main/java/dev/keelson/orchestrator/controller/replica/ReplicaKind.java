@@ -10,7 +10,6 @@ public enum ReplicaKind {
   REPLICA_SET,
   REPLICATION_CONTROLLER;
 
-  /** The name of its controller. */
   String controller() {
     return switch (this) {
       case REPLICA_SET -> "replicaset";

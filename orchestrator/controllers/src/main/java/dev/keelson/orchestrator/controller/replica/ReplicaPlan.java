@@ -10,7 +10,6 @@ final class ReplicaPlan {
   /** The same limit as in Kubernetes, so that one set does not delay the others. */
   static final int PODS_PER_PASS_MAX = 500;
 
-  /** The action of one pass. */
   sealed interface Step {
     record Nothing() implements Step {}
 

@@ -21,7 +21,6 @@ final class Identity {
     return set.name() + "-" + ordinal;
   }
 
-  /** Builds the pod of an ordinal from the template of a revision. */
   static Pod pod(StatefulSet set, int ordinal, PodTemplateSpec template, String revision) {
     var pod = Templates.pod(template, set);
     var name = podName(set, ordinal);

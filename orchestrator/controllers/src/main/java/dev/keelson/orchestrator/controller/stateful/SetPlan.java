@@ -17,7 +17,6 @@ import java.util.TreeMap;
  */
 final class SetPlan {
   sealed interface Action {
-    /** Creates a pod from a revision. */
     record Create(int ordinal, String revision) implements Action {}
 
     /** Deletes a terminated pod, so that it is recreated. */

@@ -31,7 +31,6 @@ record SetPod(Pod object) {
     }
   }
 
-  /** Returns the name of the pod's revision. */
   String revision() {
     return object.label(REVISION);
   }

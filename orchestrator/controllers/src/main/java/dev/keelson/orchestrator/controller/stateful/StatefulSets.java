@@ -41,7 +41,6 @@ final class StatefulSets {
     return set.spec().persistentVolumeClaimRetentionPolicy().whenDeleted().equals("Delete");
   }
 
-  /** Whether claims are deleted when the set is scaled down. */
   static boolean deletesClaimsWhenScaled(StatefulSet set) {
     return set.spec().persistentVolumeClaimRetentionPolicy().whenScaled().equals("Delete");
   }

@@ -23,7 +23,6 @@ record Selection(List<Group> served, List<Group> unserved, Map<String, List<Stri
   /** The selected types of a package, with its name in the tables, such as {@code core/v1}. */
   record Group(String name, GoPackage source, List<GoType> types) {}
 
-  /** A type with the group that declares it. */
   record Declared(Group group, GoType type) {}
 
   static Selection read(Path file, Path upstream) throws IOException {

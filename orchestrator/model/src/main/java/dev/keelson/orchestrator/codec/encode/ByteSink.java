@@ -88,7 +88,6 @@ final class ByteSink {
     length += end - start;
   }
 
-  /** Removes a range of the written bytes. */
   void cut(int start, int end) {
     System.arraycopy(bytes, end, bytes, start, length - end);
     length -= end - start;

@@ -71,7 +71,6 @@ public class FieldValue {
     return next instanceof Key(var key) ? node.path(key) : node.path((Integer) next);
   }
 
-  /** Returns the root value of an object. */
   public static FieldValue of(JsonNode object, List<FieldError> errors, Release release) {
     return new FieldValue(null, "", object, errors, release, !release.atLeast(Release.V1_33));
   }
@@ -81,7 +80,6 @@ public class FieldValue {
     return of(object, errors, Release.LATEST);
   }
 
-  /** The release whose rules apply. */
   public Release release() {
     return release;
   }

@@ -53,7 +53,6 @@ public final class Values {
     }
   }
 
-  /** Checks a user or group ID. */
   public static void accountId(FieldValue number) {
     if (number.present()) {
       between(number, 0, Integer.MAX_VALUE);
@@ -123,7 +122,6 @@ public final class Values {
     }
   }
 
-  /** Checks that a list of strings has no duplicates. */
   public static void unique(FieldValue list) {
     var seen = new HashSet<String>();
     for (var item : list.items()) {

@@ -24,7 +24,6 @@ public final class PodRules {
     Volumes.source(VolumeField.of(volume), type);
   }
 
-  /** Checks the iSCSI source of a persistent volume. */
   public static void iscsi(ISCSIVolumeSourceField source) {
     InTreeVolumes.iscsi(source, "must be valid format");
   }

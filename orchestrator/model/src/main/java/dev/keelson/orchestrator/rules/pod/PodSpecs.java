@@ -17,7 +17,6 @@ public final class PodSpecs {
 
   private PodSpecs() {}
 
-  /** Checks a pod template's labels, annotations and spec. */
   public static void template(PodTemplateSpecField template) {
     Metadata.template(template);
     FencingAnnotation.check(template.metadata().annotations());

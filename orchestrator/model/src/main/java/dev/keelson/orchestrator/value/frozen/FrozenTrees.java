@@ -29,7 +29,6 @@ public final class FrozenTrees {
     return isFrozen(object) ? object : (ObjectNode) freeze(object, new TreeBuilder());
   }
 
-  /** Whether this is a frozen object or array. */
   public static boolean isFrozen(JsonNode node) {
     return node instanceof FrozenObject || node instanceof FrozenArray;
   }

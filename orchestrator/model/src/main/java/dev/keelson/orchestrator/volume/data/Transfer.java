@@ -56,7 +56,7 @@ public record Transfer(String id, Work work, String source, String target, Strin
   /** The transfer is being undone, or has been. */
   public record Failed(String cause) implements Status {}
 
-  /** The status of DONE. */
+  /** The status of a transfer in the phase DONE. */
   public record Succeeded(String result) implements Status {}
 
   public static Transfer begin(String id, Work work, String source, String target, String version) {

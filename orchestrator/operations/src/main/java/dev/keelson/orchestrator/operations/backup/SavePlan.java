@@ -30,7 +30,6 @@ record SavePlan(Volumes volumes, String reason, Duration reuse, Optional<Good> l
    */
   record Lacking(String claims) implements Coverage {}
 
-  /** What to do next. */
   sealed interface Step {}
 
   /**
@@ -51,7 +50,6 @@ record SavePlan(Volumes volumes, String reason, Duration reuse, Optional<Good> l
   /** @param saved see {@link BackupState.Failure} */
   record Fail(String message, boolean saved) implements Step {}
 
-  /** The outcome of {@link Distribute}. */
   sealed interface Distribution {}
 
   record Distributed() implements Distribution {}

@@ -14,7 +14,6 @@ import java.util.Optional;
  * @param error why the file cannot be read; otherwise empty
  */
 public record ListedCertificate(String name, Path file, Optional<Instant> expires, String remedy, String error) {
-  /** Parses the certificate in a file. */
   @FunctionalInterface
   public interface Reader {
     X509Certificate read(Path file) throws IOException;

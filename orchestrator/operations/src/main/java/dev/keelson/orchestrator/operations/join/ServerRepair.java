@@ -49,7 +49,6 @@ public final class ServerRepair {
   /** The last failure of the current member. */
   private volatile Optional<Throwable> lastFailure = Optional.empty();
 
-  /** Starts the member of the data directory. */
   @FunctionalInterface
   public interface MemberStart {
     RunningMember run() throws IOException, DirectoryException;

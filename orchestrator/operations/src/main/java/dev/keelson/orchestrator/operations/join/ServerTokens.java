@@ -87,7 +87,6 @@ final class ServerTokens {
     })));
   }
 
-  /** Replaces the token with a new one. */
   synchronized Current rotate() throws IOException {
     var _ = reconcile(true); // so that the token in the file is retired even if it was never recorded
     return keep(record.update(recorded -> successor(recorded, JoinToken.forServers(random))));

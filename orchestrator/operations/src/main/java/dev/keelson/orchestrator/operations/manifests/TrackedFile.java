@@ -14,7 +14,6 @@ import org.jspecify.annotations.Nullable;
  * calls {@link #claim}, {@link #apply} and {@link #prune}, in this order.
  */
 final class TrackedFile {
-  /** What the scans have found. */
   sealed interface Finding {}
 
   record Present(FileStamp stamp) implements Finding {}

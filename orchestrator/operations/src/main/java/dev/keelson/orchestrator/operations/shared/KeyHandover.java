@@ -81,7 +81,6 @@ public final class KeyHandover {
     this.servers = servers;
   }
 
-  /** Creates the handover for the local member. */
   public static KeyHandover of(ObjectStore store, Path certDir, StoreMembers members) {
     return new KeyHandover(store, certDir, members.local().selfId(), () -> members.list().stream()
         .map(member -> new Server(member.id(), name(member), members.isConnected(member.id()))).toList());

@@ -28,7 +28,6 @@ public final class StoredRecord<T> {
   private final String key;
   private final Class<T> type;
 
-  /** A callback for changes of the record. */
   @FunctionalInterface
   public interface Reaction {
     void run() throws IOException;

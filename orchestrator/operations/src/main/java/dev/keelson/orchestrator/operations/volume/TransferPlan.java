@@ -19,7 +19,6 @@ import java.util.Optional;
  * @param driven how long this driver has been following the transfer
  */
 record TransferPlan(TransferGroup group, boolean isSourceUp, boolean isClusterRestored, Duration driven) {
-  /** How a step ends. */
   sealed interface Decision {}
 
   /** The progress may be empty. */

@@ -4,13 +4,11 @@ import dev.keelson.orchestrator.volume.data.Job;
 
 /** A piece of the work of a transfer's phase. Each can be repeated. */
 sealed interface TransferTask {
-  /** Runs a job on a node. */
   record Run(String node, Job.Kind job) implements TransferTask {}
 
   /** Like {@link Run}, but does not wait for an absent agent, which cleans up by itself when it returns. */
   record CleanUp(String node, Job.Kind job) implements TransferTask {}
 
-  /** Creates the claim of a new volume. */
   record CreateClaim() implements TransferTask {}
 
   /** Sets the claim's selected-node annotation to the target. */

@@ -12,7 +12,6 @@ public sealed interface Change {
 
   record NodeRemoved(String name) implements Change {}
 
-  /** A pod was bound to a node. */
   record PodPlaced(PodInfo pod) implements Change {}
 
   /** The labels or resource needs of a pod on a node have changed. */
@@ -31,6 +30,5 @@ public sealed interface Change {
    */
   record DevicesChanged(Optional<String> onlyClaim) implements Change {}
 
-  /** The waiting pod itself has changed. */
   record PodItselfChanged() implements Change {}
 }

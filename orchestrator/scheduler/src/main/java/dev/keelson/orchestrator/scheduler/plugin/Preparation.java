@@ -7,7 +7,6 @@ public sealed interface Preparation {
   /** The filter accepts every node for this pod. */
   record Skip() implements Preparation {}
 
-  /** Each node must be checked. */
   record PerNode(Check check) implements Preparation {}
 
   /** Only the nodes with these names are candidates, and each must be checked. */

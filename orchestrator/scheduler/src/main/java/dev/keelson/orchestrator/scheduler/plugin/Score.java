@@ -7,7 +7,6 @@ import java.util.List;
 
 /** Scores feasible nodes for a pod. */
 public interface Score {
-  /** The highest score. */
   long BEST = 100;
 
   /** Returns the plugin's name in a KubeSchedulerConfiguration. */

@@ -28,7 +28,6 @@ public record SchedulerConfiguration(SequencedMap<String, Profile> profiles, Dur
   public static final KubeSchedulerConfiguration USUAL =
       KubeSchedulerConfiguration.empty().setApiVersion(GROUP + "v1").setKind(KIND);
 
-  /** Returns the default configuration. */
   public static SchedulerConfiguration usual() {
     return read(USUAL);
   }

@@ -94,7 +94,6 @@ public final class SchedulingQueue {
     }
   }
 
-  /** Takes the next pod to schedule. */
   public Optional<QueuedPod> poll(Instant now) {
     wake(now);
     var next = active.pollFirst();

@@ -43,7 +43,6 @@ public interface ClusterObjects {
   /** Returns the objects of dynamic resource allocation; empty for a cluster without it. */
   Optional<DeviceObjects> devices();
 
-  /** The state of a PersistentVolumeClaim. */
   sealed interface Claim {
     record Missing() implements Claim {}
 

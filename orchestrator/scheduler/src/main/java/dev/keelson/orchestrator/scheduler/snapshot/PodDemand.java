@@ -42,7 +42,6 @@ public record PodDemand(
     }
   }
 
-  /** Whether the disks of the two pods conflict on one node. */
   public boolean hasDiskConflict(PodDemand other) {
     return disks.stream().anyMatch(disk -> other.disks.stream().anyMatch(disk::conflictsWith));
   }

@@ -5,7 +5,6 @@ import java.util.Optional;
 
 /** The uid, name and labels of a pod. */
 public record PodId(String namespace, String name, String uid, Map<String, String> labels, Optional<Owner> owner) {
-  /** The pod's controller. */
   public record Owner(String apiVersion, String kind, String name, String uid) {}
 
   /** Returns {@code namespace/name}. */

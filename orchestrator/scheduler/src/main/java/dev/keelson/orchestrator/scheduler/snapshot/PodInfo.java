@@ -10,7 +10,6 @@ public record PodInfo(PodId id, PodDemand demand, PodConstraints constraints, Po
     return placement.priority();
   }
 
-  /** The same pod, put on a node. */
   public PodInfo on(String node) {
     return new PodInfo(id, demand, constraints, placement.on(node));
   }

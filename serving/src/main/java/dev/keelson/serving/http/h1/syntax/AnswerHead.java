@@ -42,7 +42,6 @@ public final class AnswerHead {
     return line;
   }
 
-  /** Whether the text is a valid header name. */
   public static boolean isName(String text) {
     var name = text.getBytes(StandardCharsets.ISO_8859_1);
     return Latin1.isToken(name, 0, name.length);

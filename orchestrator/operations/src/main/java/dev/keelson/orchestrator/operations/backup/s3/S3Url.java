@@ -37,7 +37,6 @@ public record S3Url(String bucket, String key) {
     return new S3Url(bucket, key.substring(0, key.lastIndexOf('/') + 1));
   }
 
-  /** An object in this folder. */
   S3Url resolve(String name) {
     return new S3Url(bucket, key + (name().isEmpty() ? "" : "/") + name);
   }

@@ -13,7 +13,6 @@ import java.util.stream.Stream;
 
 /** The network policies that isolate a pod in one direction, and the connections that they allow. */
 record Isolation(Party own, PolicyType direction, List<NetworkPolicy> policies) {
-  /** An ingress or egress rule. */
   record Rule(List<NetworkPolicyPort> ports, List<NetworkPolicyPeer> peers) {}
 
   static Isolation of(Party own, PolicyType direction) {
@@ -29,7 +28,6 @@ record Isolation(Party own, PolicyType direction, List<NetworkPolicy> policies) 
         : policy.spec().egress().stream().map(rule -> new Rule(rule.ports(), rule.to())));
   }
 
-  /** The rules that apply to this port of the server. */
   Stream<Rule> rulesFor(Party server, Port port) {
     return rules().filter(rule ->
         rule.ports().isEmpty() || rule.ports().stream().anyMatch(allowed -> covers(allowed, server, port)));

@@ -21,7 +21,6 @@ record Port(String name, Protocol protocol, int number) {
     return new Port(port.name().orElse(""), port.protocol(), port.port().orElse(0));
   }
 
-  /** The ports that a pod's containers declare. */
   static List<Port> declared(Pod pod) {
     return Containers.all(pod.spec()).stream().flatMap(container -> container.ports().stream())
         .map(port -> new Port(port.name(), port.protocol(), port.containerPort())).toList();

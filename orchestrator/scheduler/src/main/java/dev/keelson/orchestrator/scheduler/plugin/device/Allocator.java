@@ -40,7 +40,6 @@ final class Allocator {
   /** The timeout of the search on one node; zero for none. */
   private final Duration timeout;
 
-  /** The requests of all claims. */
   private final List<Need> needs = new ArrayList<>();
 
   private int steps;

@@ -40,7 +40,6 @@ public final class PoolDevice {
     return id;
   }
 
-  /** Returns the device's entry in its slice. */
   public Device fields() {
     return fields;
   }
