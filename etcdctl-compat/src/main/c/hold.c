@@ -5,6 +5,7 @@
 #define _GNU_SOURCE
 #include "quick.h"
 
+#include <errno.h>
 #include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -91,7 +92,7 @@ static int await_command(int child) {
   sigaddset(&signals, SIGCHLD);
   sigprocmask(SIG_BLOCK, &signals, NULL);
   int status = 0;
-  for (bool leased = true; waitpid(child, &status, leased ? WNOHANG : 0) == 0;) {
+  for (bool leased = true; TEMP_FAILURE_RETRY(waitpid(child, &status, leased ? WNOHANG : 0)) == 0;) {
     leased = keep_until(&signals);
   }
   sigprocmask(SIG_UNBLOCK, &signals, NULL);
@@ -132,7 +133,8 @@ void hold(struct bytes granted, struct bytes pair, uint64_t revision) {
   int child = line.command == LOCK && line.count > 1 ? start_command(key, revision) : 0;
   note_for_now(" held");
   record_up_to(0);
-  signal(SIGALRM, abort_attempt);
+  /* Without SA_RESTART, because a restarted connect() would begin a new attempt after every abort. */
+  sigaction(SIGALRM, &(struct sigaction){.sa_handler = abort_attempt}, NULL);
   line.timeout_ms = ATTEMPT_MS; /* --command-timeout does not apply to locks */
   if (child == 0) {
     print_pair(pair, true);

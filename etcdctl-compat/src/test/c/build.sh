@@ -19,7 +19,7 @@ for name in main malloc free execve _exit getaddrinfo connect poll recv send rea
   changes+=(--redefine-sym "$name=mock_$name")
 done
 for name in socket setsockopt freeaddrinfo close fcntl memfd_create lseek dup2 fflush dlopen setitimer signal \
-  sigprocmask signalfd getrlimit isatty shutdown setenv waitpid; do
+  sigaction sigprocmask signalfd getrlimit isatty shutdown setenv waitpid; do
   changes+=(--redefine-sym "$name=mock_$name")
   aliases+=("-Wl,--defsym=mock_$name=mock_zero")
 done
