@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** The words of a command line that have not been asked for yet. */
+/** A command line. Each accessor removes the arguments that it reads. Only the main thread uses it. */
 final class Arguments {
   private final List<String> left;
 
@@ -74,7 +74,7 @@ final class Arguments {
     return Contestant.keelson("Keelson", keelson());
   }
 
-  /** Another build of Keelson. */
+  /** Returns the build of Keelson that {@code --against} names. */
   Optional<Contestant> baseline() {
     return value("--against").map(product -> Contestant.keelson("baseline", Path.of(product, "bin", "keelson")));
   }
@@ -84,7 +84,7 @@ final class Arguments {
     return Path.of(value("--benchmark").orElse("benchmark"));
   }
 
-  /** Where data directories are made. */
+  /** Where data directories are created. */
   Path data() {
     return Path.of(value("--data").orElse(System.getProperty("java.io.tmpdir")));
   }

@@ -18,16 +18,16 @@ import java.util.List;
 /**
  * The command line of {@code ./dev bench fleet}.
  *
- * @param sides those that are measured, one after the other
+ * @param sides the control planes to measure, one after the other
  */
 record FleetOptions(FleetBench bench, List<Contestant> sides, Comparison figures, Report report) {
   private static final int NODES = 1_000;
   private static final int PODS = 10_000;
   private static final int MINUTES = 60;
-  /** Whole periods of the heartbeats of a large cluster. */
+  /** A multiple of the heartbeat period of a large cluster. */
   private static final int REST_SECONDS = 108;
 
-  /** With the default sizes. */
+  /** Returns the benchmark with its default sizes. */
   static FleetBench usual(Path program, Path under) {
     return new FleetBench(program, under, NODES, PODS, idle(REST_SECONDS), Duration.ofMinutes(MINUTES),
         SystemTime.CLOCK, System.err::println);

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 
 /** The command line of {@code ./dev bench growth}. */
 record GrowthOptions(List<Contestant> sides, Path under, Sizes sizes, Set<Part> parts, int rounds) {
-  /** For a run that is thrown away, so that the first side does not pay for the load generator's own warm-up. */
+  /** The sizes of a discarded first run, which warms up the load generator. */
   private static final Sizes SCRATCH = new Sizes(List.of(100_000), List.of(1_000), List.of(2_000), 20);
 
   static GrowthOptions parse(List<String> words) {

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** The command line of {@code ./dev bench profile}, understood once. */
+/** The command line of {@code ./dev bench profile}. */
 record ProfileOptions(
     Path program, Path benchmark, Path under, String workload, Optional<Path> apiserver, Duration measured) {
   // The workloads that go through an API server: ours, and Kubernetes' own.

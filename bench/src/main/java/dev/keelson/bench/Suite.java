@@ -13,13 +13,13 @@ import java.util.Objects;
 /**
  * {@code ./dev bench} without a command: the comparison with etcd and Kubernetes, or with another Keelson.
  *
- * @param parts by name, in the order in which they run
+ * @param parts the parts by name, in the order in which they run
  * @param writesPage whether the results also become the manual's page
  */
 record Suite(Contest contest, Map<String, Suite.Part> parts, boolean writesPage) {
   private static final Path PAGE = Path.of("docs/reference/performance.md");
 
-  /** Is rewritten after each part. Only a complete run that is no smoke test replaces the page. */
+  /** The draft is rewritten after each part. Only a complete run without --quick replaces the page. */
   private static final Path DRAFT = Path.of("bench/target/performance.md");
 
   interface Part {

@@ -5,7 +5,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Adds keys to a ConfigMap from outside, and records those that were acknowledged. */
+/** Adds keys to a ConfigMap from outside the cluster, and records the acknowledged keys. Thread-safe. */
 final class ApiWriter {
   private static final Duration LIMIT = Duration.ofSeconds(30);
   private static final int READ_ATTEMPTS = 5;

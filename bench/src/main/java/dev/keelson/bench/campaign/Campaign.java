@@ -15,9 +15,9 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * One run: installs a cluster, plays the plan, removes the machines, and judges the records.
+ * Runs a fault campaign: installs a cluster, plays the plan, removes the machines, and judges the records.
  *
- * @param directory must not exist. It stays, with the records, unless all rules have held.
+ * @param directory a directory to create for the records; it is deleted if the run passes
  */
 public record Campaign(Plan plan, Limits limits, Path deb, Path directory, Report report) {
   /** Returns whether all rules were checked and have held. */

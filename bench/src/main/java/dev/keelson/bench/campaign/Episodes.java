@@ -23,7 +23,10 @@ import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.stream.Stream;
 
-/** Plays the episodes of a plan on a cluster, and waits for its recovery after each. */
+/**
+ * Plays the episodes of a plan on a cluster, and waits for its recovery after each. The main thread calls it, and each
+ * step runs on a thread of its own.
+ */
 final class Episodes {
   private static final long START_LIMIT = 600_000;
   private static final long POLL_MILLIS = 1_000;
@@ -109,7 +112,7 @@ final class Episodes {
     }
   }
 
-  /** The status is checked last, and on each machine in turn. A witness that leads is about to hand that on. */
+  /** Checks the status last, on each machine in turn. Waits while a witness leads, since it soon hands over. */
   private Outcome awaitRecovery(long deadline) throws IOException, InterruptedException {
     while (true) {
       observers.checkHealth();

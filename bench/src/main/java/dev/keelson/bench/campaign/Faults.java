@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.ReentrantLock;
 
-/** Injects a fault, and heals it at its end. One that cannot be injected ends the campaign. */
+/** Injects faults and heals them. A failure to inject one aborts the campaign. Thread-safe. */
 final class Faults {
   private static final long FLAP_DOWN = 4_000;
   private static final long FLAP_PERIOD = 12_000;
@@ -37,7 +37,7 @@ final class Faults {
   private final Machines machines;
   private final Timeline timeline;
   private final AtomicInteger tables = new AtomicInteger();
-  /** A boot, a shutdown or a repair can last beyond the planned start of the machine's next fault. */
+  /** One lock per machine, because a boot, shutdown or repair can last into the machine's next fault. */
   private final List<ReentrantLock> turns = Machines.ALL.stream().map(_ -> new ReentrantLock(true)).toList();
 
   Faults(Machines machines, Timeline timeline) {
@@ -93,7 +93,7 @@ final class Faults {
     }
   }
 
-  /** The fault begins with the loss of the cable, because ending the processes takes a while. */
+  /** Takes the link down first, because killing the processes takes a while. */
   private void powerOff(Fault fault, long end) throws IOException, InterruptedException {
     timeline.record(fault, control("run", "hub", "ip", "link", "set", "m" + fault.machine(), "down"), () -> {
       machines.control("cut", fault.machine());
@@ -120,7 +120,7 @@ final class Faults {
     }, NOTHING);
   }
 
-  /** After a boot, it takes the agent a while to start containerd. Meanwhile, it may also replace a frozen one. */
+  /** After a boot, it takes the agent a while to start containerd. The agent may also replace a frozen containerd. */
   private void freezeRuntime(Fault fault, Action wait) throws IOException, InterruptedException {
     var pid = machines.on(fault.machine(), "until [[ -s %s ]]; do sleep 0.2; done; cat %1$s".formatted(CONTAINERD))
         .strip();

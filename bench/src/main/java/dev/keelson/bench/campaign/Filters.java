@@ -8,12 +8,12 @@ import java.util.List;
 
 /** The nftables rules with which the machines' bridge drops frames. The machines themselves see no rule. */
 final class Filters {
-  /** The bridge's port for ARP requests. It counts as outside. */
+  /** The bridge's port for ARP requests. The rules treat it as an outside client. */
   static final String OBSERVER = "observer";
 
   private static final List<String> ALL = List.of("");
   private static final List<String> LOSS = List.of("numgen random mod 5 0");
-  /** Tunnelled, or routed directly. */
+  /** Matches pod traffic, whether tunnelled or routed directly. */
   private static final List<String> PODS =
       List.of("udp dport { 8472, 8473 }", "ip saddr != 10.0.0.0/24", "ip daddr != 10.0.0.0/24");
 
@@ -21,7 +21,7 @@ final class Filters {
 
   private Filters() {}
 
-  /** Commands for nft that create a table of the family {@code bridge}. */
+  /** Returns the nft commands that create a table of the family {@code bridge}. */
   static String table(String name, Fault fault) {
     var filters = new Filters();
     int own = fault.machine();

@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 /** Installs the package on three machines, joins them, and applies the applications. */
 record Installation(Machines machines, Progress progress, Map<String, String> environment) {
   private static final int TEMPLATE = 9;
-  /** Sparse. An upgrade needs six times the package's size, and a tenth of the disk. */
+  /** The disk is a sparse file. An upgrade needs six times the package's size, and a tenth of the disk. */
   private static final int DISK_MIB = 6144;
   /** By default, as in Kubernetes, a node reports a full disk for five more minutes. */
   private static final String SHORT_PRESSURE = " --eviction-pressure-transition-period=10s";

@@ -16,13 +16,13 @@ record Machines(Path directory) {
   static final String SCRIPT = "acceptance/scripts/machines/namespaces.sh";
   static final Duration PATIENCE = Duration.ofMinutes(15);
 
-  /** The result of a command. One that ran out of time was killed, and has the exit code -1. */
+  /** The result of a command. The exit code is -1 if it timed out and was killed. */
   record Ran(String command, int exit, String out, String err) {
     boolean succeeded() {
       return exit == 0;
     }
 
-    /** The standard output, if the command has succeeded. */
+    /** Returns the standard output, or throws if the command failed. */
     String check() throws IOException {
       if (!succeeded()) {
         throw new IOException(
@@ -32,7 +32,7 @@ record Machines(Path directory) {
     }
   }
 
-  /** Every machine has this directory as /mnt. */
+  /** Returns the directory that every machine mounts at /mnt. */
   Path share() {
     return directory.resolve("share");
   }
@@ -69,7 +69,7 @@ record Machines(Path directory) {
     return words;
   }
 
-  /** Through the virtual address. */
+  /** Runs kubectl against the API's virtual address. */
   Ran kubectl(Duration limit, String... arguments) throws IOException, InterruptedException {
     var words = outsideCommand("env", "no_proxy=*", "NO_PROXY=*", "kubectl", "--server=https://10.0.0.100:6443",
         "--kubeconfig=" + share().resolve("admin.conf"), "--cache-dir=" + directory.resolve("kubectl-cache"));

@@ -8,7 +8,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** Whatever records from outside the machines throughout a campaign. The clients on the nodes are pods. */
+/**
+ * Runs the probes, API writers and process census that record a campaign from outside the machines. The main thread
+ * calls it, and each observer has its own thread or process.
+ */
 final class Observers implements AutoCloseable {
   private static final long WRITE_PAUSE = 2_000;
 
@@ -22,7 +25,7 @@ final class Observers implements AutoCloseable {
     this.files = files;
   }
 
-  /** The writer also goes to each server directly, because one that is cut off must not acknowledge anything. */
+  /** Also writes to each server directly, to check that a partitioned server acknowledges nothing. */
   void start(ApiWriter writer, List<Integer> servers) throws IOException, InterruptedException {
     machines.control("run", "hub", "sh", "-ec", """
         ip link add %s type veth peer name listener

@@ -9,14 +9,14 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 
-/** What an operator does while faults happen. A command that a fault breaks is repeated, but nothing is repaired. */
+/** Runs an operator's commands during faults. Repeats a failed command, but never repairs the cluster. */
 record Operations(Machines machines, Timeline timeline, Progress progress) {
   private static final Duration ATTEMPT = Duration.ofSeconds(20);
   private static final Duration RESTART = Duration.ofSeconds(90);
-  /** For an operation to complete once the faults have ended. */
+  /** The time for an operation to complete once the faults have ended. */
   private static final long PATIENCE = 300_000;
 
-  /** It waits only briefly for health, so that it also restarts servers during a fault. */
+  /** Waits only briefly for health, so that servers are also restarted during a fault. */
   private static final String RESTART_SERVER = """
       systemctl restart keelson-server
       until ss -Hltn 'sport = :2380' | grep -q .; do sleep 0.5; done
@@ -43,7 +43,7 @@ record Operations(Machines machines, Timeline timeline, Progress progress) {
     }
   }
 
-  /** An upgrade first saves a backup and copies the package, which takes a time that no plan can know. */
+  /** Waits until a machine installs the upgrade. The backup and the copying before that take an unknown time. */
   void awaitInstallation() throws IOException, InterruptedException {
     insist(new CountDownLatch(0), () -> {
       var ran = machines.tryOn(1, ATTEMPT, IS_INSTALLING);
@@ -62,7 +62,7 @@ record Operations(Machines machines, Timeline timeline, Progress progress) {
     insist(faults, () -> machines.kubectl(ATTEMPT, "rollout", "status", "deployment", "spread", "single"));
   }
 
-  /** Like an unattended script, it skips a machine that it cannot use. */
+  /** Skips unusable machines, as an unattended script would. */
   private void restartServers() throws IOException, InterruptedException {
     for (int machine : Machines.ALL) {
       if (timeline.isUsable(machine)) {
@@ -88,7 +88,7 @@ record Operations(Machines machines, Timeline timeline, Progress progress) {
         return machines.tryOn(machine, ATTEMPT, upgraded);
       });
     }
-    // It returns when the last machine is healthy, and no upgrade runs any more.
+    // This command returns when the last machine is healthy, and no upgrade runs any more.
     var _ = machines.tryOn(1, Duration.ofMillis(PATIENCE), "keelson upgrade");
   }
 

@@ -16,9 +16,9 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Reads from each machine's /proc what really runs there, whatever the API says. Starts no process on a machine. */
+/** Lists the processes on each machine from its /proc, independently of the API and without running a command there. */
 record Processes(Machines machines) {
-  /** The process id, the name that the probe gives itself, and the start time. Z would be a process that has exited. */
+  /** Matches the PID, the probe's process name and the start time in /proc/PID/stat. Excludes zombies. */
   private static final Pattern REPLICA = Pattern.compile("(\\d+) \\(up:(\\w+)\\) [^Z](?: \\S+){18} (\\d+) ");
   private static final String PEER_PORT = ":%04X ".formatted(2380);
   private static final String AGENT_PORT = ":%04X ".formatted(10250);
@@ -31,7 +31,7 @@ record Processes(Machines machines) {
     for (int machine : Machines.ALL) {
       try {
         var root = machines.init(machine).resolve("root");
-        // While the machine is off, its number may be that of another process.
+        // While the machine is off, its PID may have been reused.
         if (Files.readString(root.resolve("etc/hostname")).equals("m" + machine + "\n")) {
           replicas.addAll(replicas(machine, root.resolve("proc")));
           var sockets = listening(root.resolve("proc/1/net/tcp6")) + listening(root.resolve("proc/1/net/tcp"));

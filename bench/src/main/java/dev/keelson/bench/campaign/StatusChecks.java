@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Runs {@code keelson status}, and records its results. Each run starts a JVM, so it runs only when it is judged. */
+/** Runs {@code keelson status}, and records its results. Each run starts a JVM, so runs are kept to a minimum. */
 record StatusChecks(Machines machines, Timeline timeline, RecordFiles files, Progress progress) {
   private static final Duration LIMIT = Duration.ofSeconds(45);
   private static final long PAUSE = 12_000;
@@ -23,7 +23,7 @@ record StatusChecks(Machines machines, Timeline timeline, RecordFiles files, Pro
 
   record Result(Status status, String leader) {}
 
-  /** Checks on the machine with the fewest faults, if one has lasted long enough. */
+  /** Checks on the machine with the fewest faults, if a fault has lasted long enough. */
   void checkLastingFaults(Limits limits) throws IOException, InterruptedException {
     var active = timeline.active();
     long before = CLOCK.millis() - limits.status() - 1_000;
@@ -38,7 +38,7 @@ record StatusChecks(Machines machines, Timeline timeline, RecordFiles files, Pro
     return active.stream().filter(it -> it.fault().machine() == machine || it.fault().peer() == machine).count();
   }
 
-  /** Empty if the command came to no result, as when its machine lost power. */
+  /** Returns empty if the command failed, for example because its machine lost power. */
   Optional<Result> check(int machine) throws IOException, InterruptedException {
     long begin = CLOCK.millis();
     var ran = machines.tryOn(machine, LIMIT, "keelson status --output=json");

@@ -8,7 +8,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
-/** Actions that run side by side. Closing interrupts those that still run. */
+/** Runs each action on its own thread. Closing interrupts the running actions. Thread-safe. */
 final class Tasks implements AutoCloseable {
   private final ExecutorService threads = Executors.newCachedThreadPool();
   private final List<Future<?>> started = new CopyOnWriteArrayList<>();
@@ -35,7 +35,7 @@ final class Tasks implements AutoCloseable {
     }
   }
 
-  /** Throws what an action has thrown so far. */
+  /** Throws if an action has failed. */
   void checkHealth() throws IOException, InterruptedException {
     for (var task : started) {
       if (task.isDone()) {

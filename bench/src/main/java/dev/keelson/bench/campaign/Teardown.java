@@ -6,7 +6,10 @@ import java.nio.file.Path;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.Consumer;
 
-/** Saves the records and removes the machines. A signal interrupts the creating thread, and waits for that. */
+/**
+ * Saves the records and removes the machines. On a signal, a shutdown hook interrupts the thread that created this
+ * object, and waits until that thread has closed it.
+ */
 final class Teardown implements AutoCloseable {
   private final Machines machines;
   private final Path records;

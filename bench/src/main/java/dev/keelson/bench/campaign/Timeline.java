@@ -9,7 +9,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** Records each fault and operation, and knows those that are in effect. */
+/** Records each fault and operation, and tracks the active ones. Thread-safe. */
 final class Timeline {
   /** A step of the plan, with the numbers of its machines, or 0. */
   record Fault(Kind kind, int machine, int peer) {
@@ -33,7 +33,7 @@ final class Timeline {
     this.progress = progress;
   }
 
-  /** The instants of the record lie between the three actions. */
+  /** Runs the three actions, and records the time before, between and after them. */
   void record(Fault fault, Action inject, Action hold, Action heal) throws IOException, InterruptedException {
     progress.say("  begin " + fault.name());
     var entry = new Active(fault, CLOCK.millis());

@@ -1,8 +1,9 @@
 /**
  * The fault campaign: plays a plan of faults on three installed machines, and records what their users see.
  *
- * <p>Enter at {@link dev.keelson.bench.campaign.Campaign}, which owns the machines and the directory of records. Below
- * it: {@code plan} (what to do), {@code record} (what happened), {@code judge} (which rules that breaks).
+ * <p>Start at {@link dev.keelson.bench.campaign.Campaign}, which runs on the main thread and owns the machines and the
+ * records. Each fault and observer has its own thread. The subpackages are {@code plan} (the faults to inject),
+ * {@code record} (the observations) and {@code judge} (the rules).
  *
  * <p>Must not know: the rules, or how Keelson detects a fault.
  */

@@ -10,7 +10,7 @@ import dev.keelson.bench.report.Comparison;
 import java.io.IOException;
 import java.util.List;
 
-/** Members that have been idle since their start: their size, and their first requests. Each round has new ones. */
+/** Measures the memory and first requests of members that have been idle since they started. */
 public record ColdStores(Contest contest, List<Batch> batches, boolean tls) {
   public void run() throws IOException, InterruptedException {
     var plan = contest.plan();

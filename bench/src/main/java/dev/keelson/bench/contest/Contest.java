@@ -12,21 +12,21 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What all parts of a comparison share. The sides take turns, so that changes of the machine's speed affect both. */
+/** The settings that all parts of a comparison share. The sides take turns, so that drift affects both. */
 public record Contest(Contestant ours, Contestant theirs, Plan plan, Time time, Report report, Page page) {
   static final int MEMBERS = 3;
 
   private static final Duration QUIET_INTERVAL = Duration.ofMillis(500);
   private static final Duration QUIET_MAX = Duration.ofSeconds(90);
 
-  /** Of one core: well above the heartbeats of six members, and well below one busy thread. */
+  /** A share of one core, well above the heartbeats of six members and well below one busy thread. */
   private static final double QUIET_SHARE = 0.25;
 
   public List<Contestant> sides() {
     return List.of(ours, theirs);
   }
 
-  /** A B, then B A: a steady drift favours neither side. */
+  /** Reverses the order in every second round, so that a steady drift favours neither side. */
   public List<Contestant> sides(int round) {
     return round % 2 == 0 ? sides() : sides().reversed();
   }
@@ -71,7 +71,6 @@ public record Contest(Contestant ours, Contestant theirs, Plan plan, Time time, 
     return Cluster.start(side.store(), size, plan.under(), time, Cluster.Arguments.of(tls, flags));
   }
 
-  /** For titles. */
   static String suffix(boolean tls) {
     return tls ? ", TLS" : "";
   }

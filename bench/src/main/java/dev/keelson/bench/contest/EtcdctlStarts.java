@@ -11,14 +11,14 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-/** The time from the start of etcdctl to its first request and first output. Both programs use the same servers. */
+/** Measures the time from etcdctl's start to its first request and output. Both sides use the same servers. */
 public record EtcdctlStarts(Contest contest, List<Boolean> tlsModes) {
   private static final int RUNS_PER_ROUND = 2;
   private static final Set<String> ON_THE_PAGE = Set.of("get", "lock", "watch");
   private static final Duration WAIT_MAX = Duration.ofSeconds(30);
 
   /**
-   * @param line in which %d is a new number for each run, so that no run waits for the lock of another
+   * @param line the arguments, in which %d is a new number for each run, so that no run waits for the lock of another
    * @param output how the first line begins
    */
   private record Command(String name, String line, String output) {}

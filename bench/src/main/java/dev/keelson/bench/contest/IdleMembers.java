@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 
-/** What a member of three uses when the cluster has never had a client. */
+/** Measures the resource usage of three members that have never had a client. */
 public record IdleMembers(Contest contest, List<Boolean> tlsModes) {
   public void run() throws IOException, InterruptedException {
     var plan = contest.plan();

@@ -10,7 +10,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** How long the two other members take no writes after the leader has failed. */
+/** Measures how long the two remaining members accept no writes after the leader fails. */
 public record LeaderFailover(Contest contest) {
   /** Lets a restarted member connect to the other follower. */
   private static final Duration REJOINING = Duration.ofSeconds(2);

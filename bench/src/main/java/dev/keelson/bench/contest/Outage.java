@@ -11,13 +11,13 @@ public record Outage(Fault fault, Duration calm) {
   /** For 30 s after a stall, which a start can cause, Keelson waits longer for a process that hangs. */
   private static final Outage FIRST_FREEZE = new Outage(Fault.FREEZE, Duration.ofSeconds(35));
 
-  /** The peers treat every fault alike, so only the first side waits for calm. */
+  /** Only our side gets the freeze after a calm period, because the other side treats all freezes alike. */
   public static List<Outage> of(Contest contest, Contestant side) {
     var sudden = Stream.of(Fault.values()).map(fault -> new Outage(fault, Duration.ZERO));
     return (side.equals(contest.sides().getFirst()) ? Stream.concat(sudden, Stream.of(FIRST_FREEZE)) : sudden).toList();
   }
 
-  /** What the rows of tables add to the fault's title. */
+  /** Returns the suffix of the fault's title in tables. */
   public String condition() {
     return calm.isZero() ? "" : ", calm for %d s before".formatted(calm.toSeconds());
   }

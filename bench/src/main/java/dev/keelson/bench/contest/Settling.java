@@ -13,19 +13,19 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Keeps members busy until the JIT compilers are idle, and for at least half of the longest time: C2 also pauses
- * between thresholds. Programs that are not written in Java get one pass of the workloads.
+ * Warms members up until their JIT compilers are idle, but for at least half of {@link #LONGEST}, because C2 also
+ * pauses between thresholds. Programs that are not written in Java get one pass of the workloads.
  */
 public final class Settling {
-  /** Of the members' processor time. */
+  /** Compilers count as idle below this share of the members' CPU time. */
   private static final double IDLE = 0.02;
 
-  /** For all workloads together, unless there are so many that each would get less than {@link #LEAST}. */
+  /** The duration of one pass over all workloads, unless each would get less than {@link #LEAST}. */
   private static final Duration PASS = Duration.ofSeconds(12);
 
   private static final Duration LEAST = Duration.ofSeconds(1);
 
-  /** Who compiles for longer compiles something again and again, which belongs to its figures. */
+  /** A member that compiles for longer keeps recompiling, and that cost belongs in its results. */
   private static final Duration LONGEST = Duration.ofMinutes(5);
 
   private final List<Workload> workloads;
@@ -53,7 +53,7 @@ public final class Settling {
     }
   }
 
-  /** Runs every workload; gives what was measured where the compilers took most. */
+  /** Runs every workload, and returns the outcome with the largest share of compiler time. */
   private Outcome pass(Target target) throws InterruptedException {
     var each = PASS.dividedBy(workloads.size());
     var window = new Window(Duration.ZERO, each.compareTo(LEAST) < 0 ? LEAST : each);

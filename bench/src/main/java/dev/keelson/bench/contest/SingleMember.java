@@ -7,7 +7,7 @@ import dev.keelson.bench.report.Comparison;
 import java.io.IOException;
 import java.util.List;
 
-/** One member: its first start, and its size, restart and paging with many keys of 256 bytes. */
+/** Measures one member: its first start, and its size, restart and paging with many keys of 256 bytes. */
 public record SingleMember(Contest contest, int keys) {
   public void run() throws IOException, InterruptedException {
     var figures = contest.ofStores();

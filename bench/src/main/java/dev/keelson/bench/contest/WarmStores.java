@@ -14,7 +14,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 
-/** Three members of each side that stay up for several measurements, because a warm-up takes minutes. */
+/**
+ * Keeps three members of each side running across measurements, because a warm-up takes minutes. Only the main thread
+ * uses it.
+ */
 public final class WarmStores implements AutoCloseable {
   private static final Pattern REVISION = Pattern.compile("\"revision\":(\\d+)");
 
@@ -30,7 +33,7 @@ public final class WarmStores implements AutoCloseable {
     this.tls = tls;
   }
 
-  /** Started at the first call. */
+  /** Returns the side's cluster, and starts it on the first call. */
   public Cluster of(Contestant side) throws IOException, InterruptedException {
     var cluster = clusters.get(side);
     if (cluster == null) {
@@ -104,7 +107,7 @@ public final class WarmStores implements AutoCloseable {
     return revision.group(1);
   }
 
-  /** First lets both sides finish their background work. */
+  /** Sends the batch once both sides have finished their background work. */
   public Outcome measure(Batch batch, Target target) throws IOException, InterruptedException {
     awaitQuiet();
     return batch.send(target, contest.plan().scale());

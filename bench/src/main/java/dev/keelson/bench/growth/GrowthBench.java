@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/** One member with more and more of one thing. Where growth is linear, the time for one of them stays the same. */
+/** Measures one member with growing numbers of keys, watchers or objects. Only the main thread uses it. */
 public final class GrowthBench {
   private static final Window WINDOW = new Window(Duration.ofSeconds(3), Duration.ofSeconds(5));
   private static final int KEYS_BETWEEN_PROGRESS = 1_000_000;
@@ -37,10 +37,9 @@ public final class GrowthBench {
   private final Consumer<String> progress;
   private final List<Step> steps = new ArrayList<>();
 
-  /** What can be chosen. */
   public enum Part { KEYS, WATCHERS, OBJECTS, LARGE }
 
-  /** Each list in ascending order; {@code megabytes} is the size of the large data. */
+  /** The sizes to measure, each list in ascending order. {@code megabytes} is the total of the large values. */
   public record Sizes(List<Integer> keys, List<Integer> watchers, List<Integer> objects, int megabytes) {}
 
   /** The etcdctl is the same for all sides, so that only the members differ. */
@@ -53,7 +52,7 @@ public final class GrowthBench {
     this.progress = progress;
   }
 
-  /** Runs once. */
+  /** Measures one part. An instance can run only once. */
   public List<Step> run(Part part) throws IOException, InterruptedException {
     switch (part) {
       case KEYS -> keys(side.store());

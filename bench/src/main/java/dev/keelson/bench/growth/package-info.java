@@ -1,7 +1,8 @@
 /**
  * How time and memory grow with the number of keys, watchers, objects and large values: {@code ./dev bench growth}.
  *
- * <p>Enter at {@link dev.keelson.bench.growth.GrowthBench}. Each part starts its own member and stops it.
+ * <p>Start at {@link dev.keelson.bench.growth.GrowthBench}. Each part runs on the main thread and starts its own
+ * member.
  *
  * <p>Must not know: how store and API server work.
  */

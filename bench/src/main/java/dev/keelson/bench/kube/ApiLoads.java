@@ -14,7 +14,7 @@ import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLException;
 
-/** The workloads of the Kubernetes API, for one cluster: no two of them create the same name. */
+/** The Kubernetes API workloads for one cluster. They share counters, so object names are unique. Thread-safe. */
 public final class ApiLoads {
   private static final int CONNECTIONS = 50;
   private static final int INSTALLERS = 4;
@@ -40,7 +40,7 @@ public final class ApiLoads {
     return of("creates", servers, CONNECTIONS, _ -> Scripts.creates(kept));
   }
 
-  /** Leaves hardly anything, however long it runs. */
+  /** Deletes each object after creating it, so the data does not grow. */
   public CountedLoad createsAndDeletes() {
     return of("creates and deletes", servers, CONNECTIONS, _ -> Scripts.createsAndDeletes(passing));
   }
@@ -49,7 +49,7 @@ public final class ApiLoads {
     return of("gets", servers, CONNECTIONS, _ -> Scripts.gets(accept));
   }
 
-  /** Of all objects that have been created so far. */
+  /** Lists all objects that have been created so far. */
   public Workload lists() {
     return lists(Scripts.JSON);
   }
@@ -58,13 +58,13 @@ public final class ApiLoads {
     return of("lists", servers, 1, _ -> Scripts.lists(accept, kept.get() * OBJECT_BYTES_MIN));
   }
 
-  /** Creates objects until there are at least so many, and says how many there are. */
+  /** Creates objects until at least the given number exists, and returns the actual number. */
   public int fill(int objects) throws IOException, InterruptedException {
     of("filling", servers, CONNECTIONS, _ -> Scripts.fills(kept, objects)).runOut(servers.target(), FILL_MAX);
     return kept.get();
   }
 
-  /** Creates all {@link Definitions}, as a few installations at once do, and waits until they are served. */
+  /** Creates all {@link Definitions} from a few concurrent clients, and waits until they are served. */
   void define() throws IOException, InterruptedException {
     var defined = new AtomicInteger();
     of("defining", servers, INSTALLERS,
@@ -74,12 +74,12 @@ public final class ApiLoads {
         .runOut(servers.target(), FILL_MAX);
   }
 
-  /** Of all groups in one answer, as kubectl asks for it. */
+  /** Requests aggregated discovery, as kubectl does. */
   Workload discovery() {
     return of("discovery", servers, 1, _ -> Scripts.reads("/apis", DISCOVERY, Definitions.COUNT * 100));
   }
 
-  /** Of one group of the definitions. */
+  /** Requests the OpenAPI document of one group of CRDs. */
   Workload openApi() {
     var path = "/openapi/v3/apis/" + Definitions.group(0) + "/v1";
     return of("OpenAPI", servers, 1, _ -> Scripts.reads(path, Scripts.JSON, 4_000_000));

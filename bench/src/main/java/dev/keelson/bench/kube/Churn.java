@@ -13,8 +13,8 @@ import org.HdrHistogram.ConcurrentHistogram;
 import org.HdrHistogram.Histogram;
 
 /**
- * Deletes 100 pods a second, which their ReplicaSets replace, and reads meanwhile. Requests do not wait for each other,
- * and their times count from when they were due.
+ * Deletes 100 pods a second, which their ReplicaSets replace, and reads meanwhile. Each request has its own virtual
+ * thread, and its latency counts from when it was due.
  */
 final class Churn {
   static final int PODS_PER_SECOND = 100;
@@ -22,7 +22,7 @@ final class Churn {
   private static final int DELETES_PER_LIST = 200;
   private static final int DIGITS = 3;
 
-  /** In nanoseconds. */
+  /** Latencies in nanoseconds. */
   final Histogram writes = new ConcurrentHistogram(DIGITS);
   final Histogram gets = new ConcurrentHistogram(DIGITS);
   final Histogram lists = new ConcurrentHistogram(DIGITS);

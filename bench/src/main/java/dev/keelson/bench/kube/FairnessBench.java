@@ -19,7 +19,10 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.HdrHistogram.Histogram;
 
-/** How much one client in a tight loop delays three others, with and without priority and fairness. */
+/**
+ * Measures how much one flooding client delays three others, with and without priority and fairness. The main thread
+ * owns all fields, and the thread "flood" runs the flood.
+ */
 final class FairnessBench {
   private static final List<String> HEAD = List.of("fairness, flood: victim", "flood/s",
       "p50 alone ms", "p50 ms", "p50 ratio", "p99 alone ms", "p99 ms", "p99 ratio", "samples");

@@ -15,20 +15,20 @@ import java.time.Duration;
 import java.util.function.Consumer;
 
 /**
- * One server with many hollow nodes: at rest, while it is filled with pods, while they are replaced, and through a
- * restart.
+ * Measures one server with many hollow nodes: at rest, while it is filled with pods, while they are replaced, and
+ * through a restart.
  *
  * @param program keelson, for the hollow nodes
  * @param pods 0 to measure only the idle nodes
  * @param idle how long the nodes are left alone before and while they are measured
- * @param rolloutMax after which no more applications are created
+ * @param rolloutMax the time after which no more applications are created
  */
 public record FleetBench(Path program, Path under, int nodes, int pods, Window idle, Duration rolloutMax, Time time,
     Consumer<String> progress) {
   /** Real nodes do not wait for each other's requests. */
   private static final String CONCURRENT = "--requests-in-flight=96";
 
-  /** Runs the work, and looks at the members meanwhile. */
+  /** Runs the work, and observes the members meanwhile. */
   public interface Observer {
     void observe(Cluster members, Work work) throws IOException, InterruptedException;
   }

@@ -28,12 +28,12 @@ import java.util.function.ObjDoubleConsumer;
 import java.util.stream.IntStream;
 import org.HdrHistogram.Histogram;
 
-/** The phases of {@link FleetBench} that have pods, on one control plane. */
+/** Runs the phases of {@link FleetBench} that have pods, on one control plane. Only the main thread calls it. */
 final class FleetRun implements AutoCloseable {
   static final int REPLACED_MAX = 6_000;
   /** Enough to keep the server busy, without a backlog that only takes memory. */
   private static final int PENDING_MAX = 1_000;
-  /** A single client with all the load would be paced as a flood. A prime, so that each gets every kind of request. */
+  /** A single client would be throttled as a flood. The number is prime, so each gets every kind of request. */
   private static final int CLIENTS = 23;
   private static final Duration STEP_MAX = Duration.ofMinutes(5);
   private static final Duration SETTLING = Duration.ofSeconds(10);
@@ -97,7 +97,7 @@ final class FleetRun implements AutoCloseable {
       }
       census.awaitAtLeast(created - PENDING_MAX, STEP_MAX);
       pending.add(create(application));
-      // The others need the namespace.
+      // A namespace's first application creates the namespace, so the others wait for it.
       while (pending.size() >= (application.isFirst() ? 1 : CLIENTS)) {
         await(pending.remove());
       }
@@ -176,7 +176,7 @@ final class FleetRun implements AutoCloseable {
     figures.accept("after the restart: private MB", Memory.of(plane.pids(0)).privateBytes() / 1e6);
   }
 
-  /** A restarted server is busy with all nodes at once. */
+  /** Retries the request, because a restarted server is busy with all nodes at once. */
   private void repeat(long restarted, Runnable request) throws IOException, InterruptedException {
     while (true) {
       try {

@@ -19,7 +19,7 @@ final class FleetWorkload {
 
   private FleetWorkload() {}
 
-  /** One Deployment. The first of a namespace creates that too. */
+  /** One Deployment. The first one in a namespace also creates the namespace. */
   record Application(String namespace, String name, int pods, boolean hasService, boolean isFirst) {
     void create(ApiClient client) {
       if (isFirst) {
@@ -34,7 +34,7 @@ final class FleetWorkload {
     }
   }
 
-  /** With exactly so many pods, in the order of their creation. */
+  /** Returns applications with exactly this many pods in total, in order of creation. */
   static List<Application> of(int pods) {
     var all = new ArrayList<Application>();
     for (int made = 0; made < pods; made += all.getLast().pods()) {

@@ -12,10 +12,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.function.Consumer;
 
-/**
- * What the history of objects costs: creates on a server with it and on one without. They take turns, so that a change
- * in the machine's speed affects both.
- */
+/** Compares the create rates of a server with object history and one without. They take turns to cancel out drift. */
 record HistoryBench(Choice choice, Time time, Consumer<String> progress) {
   /** Odd, so that there is a median. */
   private static final int ROUNDS = 5;

@@ -19,8 +19,8 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * Benchmarks of the API server, one after the other: on members in their first 30 s only if there is no time to
- * let them settle, except for creates on three members, which are measured on both.
+ * Runs the API server benchmarks in sequence on the main thread. Members are warmed up first if {@link Choice#settled}
+ * is set. Creates on three members are also measured cold.
  */
 public final class KubeBench {
   private static final int OBJECTS = 56_000;
@@ -34,7 +34,6 @@ public final class KubeBench {
   private final Consumer<String> progress;
   private final List<Line> lines = new ArrayList<>();
 
-  /** What can be chosen. */
   public enum Part { IDLE, CREATES, GETS, LIST, WATCH, THREE, DEFINITIONS, HISTORY, FAIRNESS }
 
   /**
@@ -50,7 +49,7 @@ public final class KubeBench {
     this.progress = progress;
   }
 
-  /** Runs everything, and gives the report. */
+  /** Runs the chosen parts, and returns their tables. */
   public List<Table> run() throws IOException, InterruptedException {
     if (!Collections.disjoint(choice.parts(), OF_ONE_MEMBER)) {
       oneMember();

@@ -14,7 +14,7 @@ final class Manifests {
 
   private Manifests() {}
 
-  /** Also valid as a ReplicaSet. */
+  /** Returns a Deployment that is also valid as a ReplicaSet. */
   static ObjectNode deployment(String name, int replicas) {
     return parse("""
         {"metadata":{"name":"%1$s"},"spec":{"replicas":%2$d,
@@ -22,20 +22,20 @@ final class Manifests {
         .formatted(name, replicas, CONTAINERS));
   }
 
-  /** Of the pods of a {@link #deployment}. */
+  /** Returns a Service for the pods of a {@link #deployment}. */
   static ObjectNode service(String name) {
     return parse("""
         {"metadata":{"name":"%1$s"},"spec":{"selector":{"app":"%1$s"},"ports":[{"port":80}]}}""".formatted(name));
   }
 
-  /** It tolerates a {@link #node} that is not ready. */
+  /** Returns a pod that tolerates a {@link #node} that is not ready. */
   static ObjectNode pod(String name) {
     return parse("""
         {"metadata":{"name":"%s","namespace":"default"},"spec":{"tolerations":[{"operator":"Exists"}],%s}}"""
         .formatted(name, CONTAINERS));
   }
 
-  /** Without an agent. */
+  /** Returns a node that has no agent. */
   static ObjectNode node() {
     return parse("""
         {"metadata":{"name":"bench"},"status":{"capacity":%1$s,"allocatable":%1$s}}"""

@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.SplittableRandom;
 
 /**
- * Lists and watches the pods of each hollow node separately, as real agents do, also again after a server's restart.
- * The hollow nodes themselves share one watch, which would spare the server this work.
+ * Lists and watches the pods of each hollow node separately, as real agents do. The hollow nodes themselves share one
+ * watch, which would spare the server this work. Only the main thread uses it.
  */
 final class NodeWatches implements AutoCloseable {
   /** Below the number of streams that servers allow on a connection. */

@@ -17,7 +17,7 @@ import java.util.function.Consumer;
 import org.HdrHistogram.ConcurrentHistogram;
 import org.HdrHistogram.Histogram;
 
-/** Counts the existing, scheduled and running pods. Guarded by its own lock. */
+/** Counts the existing, scheduled and running pods. Thread-safe. */
 final class PodCensus {
   private static final Duration PAUSE = Duration.ofMillis(5);
   private static final Duration BETWEEN_REPORTS = Duration.ofSeconds(10);

@@ -63,7 +63,7 @@ record PodWatch(String name, String title, int watchers, Duration pause, Supplie
     }
   }
 
-  /** Sends without waiting for answers: one connection keeps their order. */
+  /** Sends without waiting for responses. The single connection preserves the order. */
   private static final class Writer implements HttpListener {
     private static final int REFUSED = 300;
 
@@ -133,7 +133,7 @@ record PodWatch(String name, String title, int watchers, Duration pause, Supplie
       var text = content.toString(StandardCharsets.US_ASCII);
       for (var at = text.indexOf(MARK); at >= 0; at = text.indexOf(MARK, at + 1)) {
         var end = text.indexOf('@', at + MARK.length());
-        // A mark that two pieces share is one of a thousand, and is left out.
+        // Skips a timestamp that is split across two chunks, which is rare.
         if (end > 0) {
           tally.answered(now - Long.parseLong(text.substring(at + MARK.length(), end)));
         }

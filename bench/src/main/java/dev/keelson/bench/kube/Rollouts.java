@@ -18,13 +18,13 @@ import java.time.Duration;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 
-/** One control plane of each side, empty and then under the same hollow nodes, with three rollouts that add up. */
+/** Measures each side's control plane: empty, and then with hollow nodes during three cumulative rollouts. */
 public record Rollouts(Contest contest, int nodes, int pods) {
   private static final int ROLLOUTS = 3;
   private static final int DEPLOYMENTS = 10;
   private static final Duration ROLLOUT_MAX = Duration.ofMinutes(10);
 
-  /** For the controllers to remove the taints of new nodes. */
+  /** Time for the controllers to remove the taints of new nodes. */
   private static final Duration SETTLING = Duration.ofSeconds(5);
 
   private static final String RATE = "pods per second";
@@ -61,7 +61,7 @@ public record Rollouts(Contest contest, int nodes, int pods) {
         figures);
   }
 
-  /** Otherwise this JVM's compilers would take the cores from the side that is measured first. */
+  /** Warms up this JVM, whose compilers would otherwise slow down the side that is measured first. */
   private void warmUpGenerator() throws IOException, InterruptedException {
     contest.progress("warming up the load generator");
     try (var plane = contest.ours().startControlPlane(1, contest.plan().under(), contest.time());

@@ -7,7 +7,7 @@ import java.util.function.IntFunction;
 
 /** The requests of each workload. */
 final class Scripts {
-  /** Such a ConfigMap takes some 600 bytes on the wire, as the bar has it. */
+  /** Makes a ConfigMap about 600 bytes long on the wire. */
   private static final String VALUE = "x".repeat(480);
 
   static final String CONFIG_MAPS = "/api/v1/namespaces/default/configmaps";
@@ -24,7 +24,7 @@ final class Scripts {
   /**
    * Creates ConfigMaps of 600 bytes, each with a name of its own.
    *
-   * @param names counts them, over all clients
+   * @param names a counter that all clients share
    */
   static HttpScript creates(AtomicInteger names) {
     return creates(ApiServers.ADMIN, CONFIG_MAPS, names);
@@ -44,12 +44,12 @@ final class Scripts {
     };
   }
 
-  /** As {@link #creates}, until there are {@code count}. */
+  /** Creates ConfigMaps until there are {@code count}. */
   static HttpScript fills(AtomicInteger names, int count) {
     return fills(names, count, CONFIG_MAPS, number -> configMap("bench-" + number));
   }
 
-  /** Creates the objects with the numbers from {@code names} up to {@code count}, with all that share {@code names}. */
+  /** Creates the objects numbered from {@code names} up to {@code count}. All clients share the counter. */
   static HttpScript fills(AtomicInteger names, int count, String path, IntFunction<String> objects) {
     return new HttpScript() {
       private int number;
@@ -72,7 +72,7 @@ final class Scripts {
     };
   }
 
-  /** Asks for one path after the other, each until it is found. */
+  /** Requests each path in turn until it exists. */
   static HttpScript awaits(int count, IntFunction<String> paths) {
     return new HttpScript() {
       private int found;
@@ -133,7 +133,7 @@ final class Scripts {
     return reads(CONFIG_MAPS + "?resourceVersion=0", accept, bytesMin);
   }
 
-  /** As that user, again and again. */
+  /** Reads the path repeatedly as {@link ApiServers#READER}. */
   static HttpScript reads(String path, String accept, int bytesMin) {
     return reads(ApiServers.READER, path, accept, bytesMin);
   }

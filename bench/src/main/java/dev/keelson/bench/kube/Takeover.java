@@ -25,15 +25,15 @@ import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * How long controllers and scheduler do nothing after their server has failed. Each of three servers fails in turn,
- * which hits every leader at least once, however the leaders are elected.
+ * Measures how long controllers and scheduler are unavailable after their server has failed. Each of three servers
+ * fails in turn, which hits every leader at least once, however the leaders are elected.
  */
 public record Takeover(Contest contest) {
   private static final int SERVERS = 3;
   private static final Duration BETWEEN_ATTEMPTS = Duration.ofMillis(200);
   private static final Duration WAIT_MAX = Duration.ofMinutes(2);
 
-  /** For a restarted server to become a candidate. */
+  /** Time for a restarted server to become a candidate. */
   private static final Duration SETTLING = Duration.ofSeconds(4);
 
   /** Seconds until a ReplicaSet has its pod, and until a pod has its node. */

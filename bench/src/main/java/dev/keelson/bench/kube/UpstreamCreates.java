@@ -9,7 +9,7 @@ import dev.keelson.bench.peer.Peer;
 import java.io.IOException;
 import java.util.List;
 
-/** Creates through Kubernetes' own API server, on the store of each side. */
+/** Measures creates through Kubernetes' own API server, on the store of each side. */
 public record UpstreamCreates(Contest contest, Peer apiserver) {
   private static final int REQUESTS = 3_000;
 

@@ -14,7 +14,10 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 
-/** A client that sends one request when it is told to, over a connection that stays open. */
+/**
+ * A client whose latency is measured during a flood. The main thread sends one request at a time on a persistent
+ * connection, and the connection's event loop returns the response through a queue.
+ */
 final class Victim implements HttpListener {
   private static final Pattern VERSION = Pattern.compile("\"resourceVersion\":\"(\\d+)\"");
   private static final String TABLE = "application/json;as=Table;v=v1;g=meta.k8s.io";
@@ -30,7 +33,7 @@ final class Victim implements HttpListener {
   private boolean connected;
   private String version = "";
 
-  /** The connection is open (status 200), has answered, or is broken (status 0). */
+  /** The connection is open (status 200), has a response, or is broken (status 0). */
   private record Event(int status, String text, long nanos, Consumer<byte[]> wire) {}
 
   /** @param request gets the resourceVersion of the last response, which is empty at first */

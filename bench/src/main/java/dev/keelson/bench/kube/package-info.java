@@ -1,7 +1,8 @@
 /**
  * Load on the Kubernetes API: {@code ./dev bench api}, {@code fleet}, and the control plane's parts of the comparison.
  *
- * <p>Enter at {@link dev.keelson.bench.kube.KubeBench}. Each part starts its own servers and stops them.
+ * <p>Start at {@link dev.keelson.bench.kube.KubeBench}. Each part runs on the main thread and starts its own servers.
+ * Its clients run on Netty's event loops or on virtual threads.
  *
  * <p>Must not know: how the API server works.
  */

@@ -13,8 +13,8 @@ import java.util.List;
 /**
  * A workload of etcd's own load program, tools/benchmark.
  *
- * @param command the program, its subcommand and the arguments of that
- * @param requestsPerRun for a workload that is limited by time, which repeats the program
+ * @param command the program, its subcommand and its arguments
+ * @param requestsPerRun the requests in each run of the program, if the workload is limited by time
  */
 record BenchmarkLoad(String name, String title, int clients, List<String> command, int requestsPerRun)
     implements CountedLoad {

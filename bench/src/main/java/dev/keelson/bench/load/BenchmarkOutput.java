@@ -3,7 +3,7 @@ package dev.keelson.bench.load;
 import java.io.IOException;
 import java.util.regex.Pattern;
 
-/** The figures that etcd's load program prints. */
+/** The results that etcd's load program prints. */
 record BenchmarkOutput(double seconds, double p50Micros, double p99Micros) {
   /** The program exits with 0 and prints a rate even if requests have failed, so this checks for them. */
   static BenchmarkOutput parse(String output) throws IOException {

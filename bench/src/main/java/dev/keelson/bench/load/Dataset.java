@@ -26,7 +26,7 @@ public final class Dataset {
   public static final int LARGE_BYTES = 64 << 10;
   public static final int PAGE_KEYS = 1_000;
 
-  /** Members that have just started on a busy machine would lose their leader under more. */
+  /** With more writers, newly started members on a busy machine would lose their leader. */
   private static final int FILLERS = 4;
 
   /** etcd's default for --max-txn-ops is 128. */
@@ -59,7 +59,9 @@ public final class Dataset {
     });
   }
 
-  /** Writes {@code keys} values of {@link #LARGE_BYTES} that depend on the seed, under the keys of a fill. */
+  /**
+   * Writes {@code keys} values of {@link #LARGE_BYTES} that depend on the seed, under the same keys as {@link #fill}.
+   */
   public static void fillLarge(String peer, Target target, int keys, int seed)
       throws IOException, InterruptedException {
     var next = new AtomicInteger();

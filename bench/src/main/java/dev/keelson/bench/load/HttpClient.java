@@ -6,7 +6,7 @@ import dev.keelson.bench.wire.HttpListener;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.Consumer;
 
-/** One client over HTTP/1.1 that always waits for an answer before it asks again. Owned by its connection's loop. */
+/** An HTTP/1.1 client with one request in flight. Only its connection's event loop uses it. */
 final class HttpClient implements HttpListener {
   private final HttpScript script;
   private final Tally tally;

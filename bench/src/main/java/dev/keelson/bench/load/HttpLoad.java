@@ -15,8 +15,8 @@ import java.util.function.Supplier;
 /**
  * Requests over HTTP/1.1 in a closed loop, each client on its own connection.
  *
- * @param connections opens the means by which clients connect
- * @param scripts gives each client, by its number, what it asks
+ * @param connections creates the pool in which the clients open their connections
+ * @param scripts returns the script for a client's number
  */
 public record HttpLoad(
     String name,

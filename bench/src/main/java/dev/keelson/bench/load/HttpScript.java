@@ -1,14 +1,14 @@
 package dev.keelson.bench.load;
 
-/** The requests of a client over HTTP/1.1. Owned by the client's connection. */
+/** The requests of a client over HTTP/1.1. Only the connection's event loop calls it. */
 public interface HttpScript {
-  /** Head and body, as they go over the wire. */
+  /** Returns the next request as raw bytes. */
   byte[] next();
 
-  /** Whether the answer to the last request is what it must be. */
+  /** Whether the response to the last request is as expected. */
   boolean accepts(int status, int bodyBytes);
 
-  /** Asked once before each request: whether there is nothing left to ask. */
+  /** Whether no request is left. Called once before each request. */
   default boolean done() {
     return false;
   }

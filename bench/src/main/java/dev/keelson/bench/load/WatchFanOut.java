@@ -18,7 +18,7 @@ import java.util.stream.IntStream;
  * previous value. Operations are delivered events.
  */
 public record WatchFanOut(String name, String title, int watchers, int streams) implements CountedLoad {
-  /** Enough that the members are never idle, few enough that the figure is not a queue's length. */
+  /** Enough to keep the members busy, but too few for the latency to measure mostly queueing. */
   private static final int WRITERS = 8;
 
   private static final Duration ANSWER_MAX = Duration.ofSeconds(15);

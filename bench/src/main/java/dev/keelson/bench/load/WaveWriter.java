@@ -13,7 +13,10 @@ import java.util.SplittableRandom;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Writes one key repeatedly, each time when the previous write was answered and delivered to every watcher. */
+/**
+ * Writes one key repeatedly, each time after the previous write was acknowledged and delivered to every watcher. Event
+ * loops call it, and the thread that receives the last of these messages sends the next put.
+ */
 final class WaveWriter extends ClientCall.Listener<byte[]> {
   static final char SPACE = 'w';
 
@@ -52,7 +55,7 @@ final class WaveWriter extends ClientCall.Listener<byte[]> {
     call.halfClose();
   }
 
-  /** A watcher has got the present put. Any event loop; reading the counter first makes the put's start visible. */
+  /** Counts a watcher's event. Reading the counter first makes {@code putNanos} visible to this event loop. */
   void delivered() {
     if (missing.get() <= 0) {
       tally.failed("received a duplicate event");

@@ -7,7 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 
-/** All workloads of the store. Keys have 8 bytes and values 256, as in etcd's own figures. */
+/** All workloads of the store. Keys have 8 bytes and values 256, as in etcd's own benchmarks. */
 public final class Workloads {
   public static final char SPACE = 'k';
   static final int VALUE_BYTES = 256;
@@ -15,12 +15,12 @@ public final class Workloads {
   /** The keys that the workloads read. */
   static final int KEYS = 1_000;
 
-  /** A multiple of three, so that each member gets as many. */
+  /** A multiple of three, so that each member gets the same number. */
   private static final int CONNECTIONS = 12;
 
   private Workloads() {}
 
-  /** Needs the path of etcd's load program. */
+  /** Returns all workloads. {@code benchmark} is the path of etcd's load program. */
   public static List<Batch> all(Path benchmark) {
     var program = benchmark.toString();
     var put = List.of(program, "put", "--key-size=" + Keys.BYTES, "--val-size=" + VALUE_BYTES, "--sequential-keys",

@@ -16,8 +16,9 @@ import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Finds out when writes succeed. It sends new puts without waiting for earlier ones, because a put that was forwarded
- * to a dead leader may hang for seconds after another leader was elected.
+ * Measures the time until a write succeeds. Only the main thread calls it. It sends new puts without waiting for
+ * earlier ones, because a put that was forwarded to a dead leader may hang for seconds after another leader was
+ * elected.
  */
 public final class WriteProbe implements AutoCloseable {
   private static final Duration BETWEEN_PUTS = Duration.ofMillis(20);
@@ -32,7 +33,7 @@ public final class WriteProbe implements AutoCloseable {
     time = target.time();
   }
 
-  /** The seconds from now until the first put that is sent from now on succeeds. */
+  /** Returns the seconds until a put that is sent after this call succeeds. */
   public double secondsUntilWritten() throws IOException, InterruptedException {
     long began = time.monotonicNanos();
     var written = new CompletableFuture<Double>();

@@ -3,12 +3,12 @@ package dev.keelson.bench.measure;
 import java.io.IOException;
 
 /**
- * The figures of one run.
+ * The results of one run.
  *
- * @param operations calls answered, or events delivered, while measured
- * @param serversCpuNanos of all servers together while measured
- * @param compilersCpuNanos of that, what Java's compilers took
- * @param error what went wrong first, empty for nothing
+ * @param operations the completed calls or delivered events
+ * @param serversCpuNanos the CPU time of all servers together
+ * @param compilersCpuNanos the part of that time that JIT compilers used
+ * @param error the first error, or an empty string
  */
 public record Outcome(
     long operations,
@@ -32,7 +32,7 @@ public record Outcome(
     return operations / seconds;
   }
 
-  /** Of the servers' processor time. */
+  /** Returns the JIT compilers' share of the servers' CPU time. */
   public double compilersShare() {
     return serversCpuNanos == 0 ? 0 : (double) compilersCpuNanos / serversCpuNanos;
   }

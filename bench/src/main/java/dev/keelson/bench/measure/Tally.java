@@ -11,7 +11,7 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Supplier;
 import org.HdrHistogram.Recorder;
 
-/** The shared state of one run: whether it continues, measurements, errors. Any thread. */
+/** The shared state of one run: whether it continues, measurements, errors. Thread-safe. */
 public final class Tally {
   private static final int SIGNIFICANT_DIGITS = 3;
   private static final Duration BATCH_MAX = Duration.ofMinutes(2);
@@ -39,14 +39,14 @@ public final class Tally {
     latencies.recordValue(nanos);
   }
 
-  /** An error ends the run: its figures would mean nothing. */
+  /** Records an error and stops the run, whose results would be meaningless. */
   public void failed(String what) {
     errors.increment();
     firstError.compareAndSet("", what);
     stop();
   }
 
-  /** Lets callers run for the window and gives what was measured; does not wait for calls under way. */
+  /** Lets the clients run for the window, and returns the results without waiting for calls in flight. */
   public Outcome measure(Target target, Window window) throws InterruptedException {
     var time = target.time();
     time.pause(window.warmUp());
@@ -90,7 +90,7 @@ public final class Tally {
     }
   }
 
-  /** The outcome with the errors that are known now. */
+  /** Returns the outcome with the errors recorded so far. */
   public Outcome with(Outcome measured) {
     return new Outcome(measured.operations(), measured.seconds(), measured.p50Micros(), measured.p99Micros(),
         measured.serversCpuNanos(), measured.compilersCpuNanos(), measured.pssBytesMax(), errors.sum(),

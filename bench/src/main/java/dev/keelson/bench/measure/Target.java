@@ -11,7 +11,7 @@ import java.util.function.Supplier;
 /**
  * The servers under load.
  *
- * @param tls for gRPC connections
+ * @param tls the certificates for gRPC connections
  */
 public record Target(List<InetSocketAddress> endpoints, Supplier<Usage> usage, Time time, Optional<TlsFiles> tls) {
   public Target {

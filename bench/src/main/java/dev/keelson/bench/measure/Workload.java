@@ -2,10 +2,10 @@ package dev.keelson.bench.measure;
 
 /** A load on a cluster that can be measured. */
 public interface Workload {
-  /** As the user selects it. */
+  /** Returns the name by which {@code --only} selects it. */
   String name();
 
-  /** For a table's reader. */
+  /** Returns its title in tables. */
   String title();
 
   Outcome run(Target target, Window window) throws InterruptedException;

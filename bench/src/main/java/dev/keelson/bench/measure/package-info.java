@@ -1,8 +1,8 @@
 /**
- * What a measurement is: a workload, the server it is sent to, the time it takes, and the figures that it gives.
+ * The types of a measurement: its workload, target servers, duration and results.
  *
- * <p>Enter at {@link dev.keelson.bench.measure.Workload}. The threads of a run share its {@link
- * dev.keelson.bench.measure.Tally} and nothing else.
+ * <p>Start at {@link dev.keelson.bench.measure.Workload}. The threads of a run share its
+ * {@link dev.keelson.bench.measure.Tally} and nothing else.
  *
  * <p>Must not know: what the load consists of.
  */

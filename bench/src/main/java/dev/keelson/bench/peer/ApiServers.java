@@ -8,17 +8,17 @@ public interface ApiServers {
   /** The token of a user who may read namespace default, through a role. */
   String READER = "reader-token";
 
-  /** Of a member of system:masters. */
+  /** The token of a member of system:masters. */
   String ADMIN = "admin-token";
 
-  /** Of the node bench, of the scheduler, and of a user without permissions at first. */
+  /** The tokens of the node "bench", the scheduler, and a user who starts without permissions. */
   String NODE = "node-token";
   String SCHEDULER = "scheduler-token";
   String FLOODER = "flooder-token";
 
   String CONTROLLERS = "controllers-token";
 
-  /** For {@code --token-auth-file}. */
+  /** The content of {@code --token-auth-file}. */
   String USERS = """
       admin-token,admin,1,"system:masters"
       reader-token,reader,2
@@ -28,9 +28,8 @@ public interface ApiServers {
       controllers-token,system:kube-controller-manager,6
       """;
 
-  /** Where the API is served. */
   Target target();
 
-  /** What has signed their certificates. */
+  /** Returns the file with the servers' CA certificates. */
   Path authorities();
 }

@@ -22,7 +22,10 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Members of one peer on loopback with empty data directories side by side; closing it leaves nothing behind. */
+/**
+ * Runs a cluster of Keelson or etcd on loopback. Closing kills the members and deletes their data. Only the main thread
+ * starts and stops members.
+ */
 public final class Cluster implements AutoCloseable {
   private record MemberAddress(int number, String scheme, int clientPort, int peerPort) {
     String name() {
@@ -49,8 +52,8 @@ public final class Cluster implements AutoCloseable {
   /**
    * Arguments of members beyond etcd's flags.
    *
-   * @param first before them, such as a command of the program
-   * @param last of each member, by its number
+   * @param first the arguments before the flags, such as a subcommand
+   * @param last returns the arguments after the flags for a member's number
    * @param tls whether clients and peers connect with TLS and client certificates
    */
   public record Arguments(List<String> first, IntFunction<List<String>> last, boolean tls) {
@@ -77,7 +80,6 @@ public final class Cluster implements AutoCloseable {
     return start(peer, size, under, time, Arguments.of(false));
   }
 
-  /** As the other, with further arguments. */
   public static Cluster start(Peer peer, int size, Path under, Time time, Arguments more)
       throws IOException, InterruptedException {
     var cluster = new Cluster(peer, Files.createTempDirectory(under, "members-"), time, size, more);
@@ -97,7 +99,6 @@ public final class Cluster implements AutoCloseable {
         .toList();
   }
 
-  /** Free ports on loopback. */
   static List<Integer> freePorts(int count) throws IOException {
     var held = new ArrayList<ServerSocket>();
     try {
@@ -139,7 +140,7 @@ public final class Cluster implements AutoCloseable {
         prefix + "trusted-ca-file=" + files.authority(), prefix + "client-cert-auth")).orElse(List.of());
   }
 
-  /** The time that the slowest member took from its start until it said that it serves clients. */
+  /** Waits until all members are ready, and returns the longest startup time. */
   public Duration awaitReady() throws IOException, InterruptedException {
     var slowest = Duration.ZERO;
     for (var member : members) {
@@ -169,7 +170,7 @@ public final class Cluster implements AutoCloseable {
     return new Target(endpoints, this::usage, time, tls);
   }
 
-  /** Goes with all that is in it when this is closed. */
+  /** Returns the directory with the members' data and logs, which {@link #close} deletes. */
   public Path home() {
     return home;
   }
@@ -206,7 +207,7 @@ public final class Cluster implements AutoCloseable {
     return etcdctlAt(clientUrls().getFirst(), program, words);
   }
 
-  /** The same for another server that has this cluster's certificates. */
+  /** Returns a command line of etcdctl for another server that uses this cluster's certificates. */
   public List<String> etcdctlAt(String url, Path program, String... words) {
     var credentials = tls.map(files -> List.of("--cacert=" + files.authority(), "--cert=" + files.certificate(),
         "--key=" + files.key())).orElse(List.of());
@@ -219,7 +220,7 @@ public final class Cluster implements AutoCloseable {
     return members.stream().map(MemberProcess::pid).toList();
   }
 
-  /** Of all members. */
+  /** Returns the threads of all members. */
   public List<ThreadReading> threads() {
     return members.stream().flatMap(member -> ThreadReading.ofProcess(member.pid()).stream()).toList();
   }
@@ -239,7 +240,7 @@ public final class Cluster implements AutoCloseable {
     }
   }
 
-  /** Leaves their data and logs. */
+  /** Kills the members, but keeps their data and logs. */
   void kill() {
     members.forEach(MemberProcess::kill);
   }

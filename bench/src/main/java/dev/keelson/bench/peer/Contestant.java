@@ -10,12 +10,13 @@ import java.util.regex.Pattern;
 /**
  * The programs of one side of a comparison.
  *
- * @param server the program that serves the Kubernetes API: keelson, or kube-apiserver with the other two beside it
+ * @param server the program that serves the Kubernetes API: keelson, or kube-apiserver with kube-controller-manager and
+ *     kube-scheduler in the same directory
  */
 public record Contestant(Peer store, Path etcdctl, Optional<Peer> server, boolean isKeelson) {
   private static final Pattern VERSION = Pattern.compile("\\d+\\.\\d+\\.\\d+(-SNAPSHOT)?");
 
-  /** From any program in the product's bin directory. */
+  /** Finds Keelson's programs in the directory that contains {@code program}. */
   public static Contestant keelson(String name, Path program) {
     return new Contestant(new Peer(name, program.resolveSibling("etcd")), program.resolveSibling("etcdctl"),
         Optional.of(new Peer(name, program.resolveSibling("keelson"))), true);
@@ -36,17 +37,17 @@ public record Contestant(Peer store, Path etcdctl, Optional<Peer> server, boolea
     return version.find() ? new Peer(name + " " + version.group(), program) : unversioned;
   }
 
-  /** Of the store. */
+  /** Returns the name of the store. */
   public String name() {
     return store.name();
   }
 
-  /** Of the control plane. */
+  /** Returns the name of the control plane. */
   public String serverName() {
     return server.map(Peer::name).orElse("Kubernetes");
   }
 
-  /** etcd 3.6 has neither the API nor the flag that enables it. */
+  /** Whether the store has the v2 API, which etcd 3.6 has removed. */
   public boolean hasV2() throws IOException, InterruptedException {
     return isKeelson || Programs.run(List.of(store.program().toString(), "--help")).contains("--enable-v2 ");
   }

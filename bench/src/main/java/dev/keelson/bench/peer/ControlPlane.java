@@ -6,7 +6,7 @@ import java.util.List;
 
 /** Servers that each have a member of the store, the Kubernetes API, controllers and a scheduler. */
 public interface ControlPlane extends AutoCloseable {
-  /** Of an administrator, at one server. */
+  /** Returns an administrator's kubeconfig for one server. */
   Path kubeconfig(int server);
 
   /** The processes of one server. */

@@ -5,7 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 
-/** Removes what servers have written. */
+/** Deletes directories recursively. */
 final class Directories {
   private Directories() {}
 

@@ -20,7 +20,6 @@ public enum Fault {
     this.title = title;
   }
 
-  /** As tables name it. */
   public String title() {
     return title;
   }

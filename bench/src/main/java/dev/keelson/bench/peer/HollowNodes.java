@@ -8,11 +8,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A process of hollow nodes; closing it ends it. */
+/** A process that simulates hollow nodes. Closing kills it. */
 public final class HollowNodes implements AutoCloseable {
   private static final Duration REGISTRATION_MAX = Duration.ofMinutes(10);
   private static final int SMALL_MAX = 1_000;
-  /** One process holds all pods. Pauses of its default collector would count as the time that they take to start. */
+  /** One process holds all pods. Pauses of its default collector would count towards pod startup times. */
   private static final List<String> LARGE_JVM = List.of("env", "KEELSON_HEAP=4g",
       "KEELSON_JAVA_OPTS=-XX:-UseSerialGC -XX:+UseG1GC -Xms4g -XX:TieredStopAtLevel=4");
 

@@ -5,7 +5,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Java's own program for commands to a running one. */
+/** Sends diagnostic commands to a running JVM with jcmd. */
 public final class Jcmd {
   private Jcmd() {}
 

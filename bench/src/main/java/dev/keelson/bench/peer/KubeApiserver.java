@@ -8,7 +8,7 @@ import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Kubernetes' own API server on a store; closing it ends it, and leaves the store running. */
+/** A kube-apiserver process. Closing kills it, but leaves its store running. */
 public final class KubeApiserver implements ApiServers, AutoCloseable {
   private final MemberProcess process;
   private final Cluster store;
@@ -24,7 +24,7 @@ public final class KubeApiserver implements ApiServers, AutoCloseable {
     this.time = time;
   }
 
-  /** It listens when this returns; its namespaces and roles need a moment more. */
+  /** Returns once the server listens. Its default namespaces and roles appear a moment later. */
   public static KubeApiserver start(Peer server, Cluster store, Time time) throws IOException, InterruptedException {
     var files = KubeFiles.create(store.home());
     int port = Cluster.freePorts(1).getFirst();
@@ -49,7 +49,7 @@ public final class KubeApiserver implements ApiServers, AutoCloseable {
         files.log(program, port), "Serving securely", time);
   }
 
-  /** Its usage is that of the store, which is what differs between runs. */
+  /** The target reports the store's resource usage, because only the store differs between runs. */
   @Override
   public Target target() {
     return new Target(List.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), port)), store::usage, time);

@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Members that serve the Kubernetes API too, with keys of their own in a directory that goes when this is closed. */
+/** Runs Keelson servers with the Kubernetes API. Closing kills them and deletes their data and certificates. */
 public final class KubeCluster implements ApiServers, ControlPlane {
   private final Cluster members;
   private final Path keys;

@@ -13,7 +13,7 @@ record KubeFiles(Path home, TlsFiles tls, Path users) {
         Files.writeString(home.resolve("users.csv"), ApiServers.USERS));
   }
 
-  /** Of a program of the server whose API has this port. */
+  /** Returns the log file of a program on the server whose API has this port. */
   Path log(Path program, int port) {
     return home.resolve(program.getFileName() + "-" + port + ".log");
   }

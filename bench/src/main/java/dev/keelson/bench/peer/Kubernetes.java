@@ -7,7 +7,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Kubernetes' own control plane as kubeadm arranges it: each API server uses the member on its own machine. */
+/**
+ * Kubernetes' own control plane as kubeadm arranges it: each API server uses the member on its own machine. Only the
+ * main thread uses it.
+ */
 final class Kubernetes implements ControlPlane {
   /** With the defaults, the controllers would create at most 20 pods per second. */
   private static final List<String> NO_RATE_LIMITS = List.of("--kube-api-qps=10000", "--kube-api-burst=10000");
@@ -26,7 +29,9 @@ final class Kubernetes implements ControlPlane {
     this.time = time;
   }
 
-  /** @param apiserver has the other two programs beside it */
+  /**
+   * @param apiserver kube-apiserver, in the same directory as kube-controller-manager and kube-scheduler
+   */
   static Kubernetes start(Path apiserver, Peer etcd, int size, Path under, Time time)
       throws IOException, InterruptedException {
     var plane = new Kubernetes(Cluster.start(etcd, size, under, time), time);

@@ -11,9 +11,9 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** One running server. Its output goes to a file; the line that says it is ready is noticed as it is printed. */
+/** A server process. A thread copies its output to a file and detects the line that reports readiness. */
 final class MemberProcess {
-  /** What etcd prints once a member serves clients; scripts wait for it. */
+  /** The line that etcd prints once a member serves clients. */
   private static final String READY_LINE = "ready to serve client requests";
 
   private static final Duration READY_MAX = Duration.ofSeconds(90);
@@ -37,7 +37,6 @@ final class MemberProcess {
     return start(command, log, READY_LINE, time);
   }
 
-  /** As the other, of a program that says in other words that it is ready. */
   static MemberProcess start(List<String> command, Path log, String readyLine, Time time) throws IOException {
     var startedNanos = time.monotonicNanos();
     var process = new ProcessBuilder(command).redirectErrorStream(true).start();
@@ -63,7 +62,7 @@ final class MemberProcess {
     readyNanos.completeExceptionally(new IOException("end of output"));
   }
 
-  /** How long it took from the start to the ready line. */
+  /** Waits for the ready line, and returns the startup time. */
   Duration awaitReady() throws IOException, InterruptedException {
     return awaitReady(READY_MAX);
   }
@@ -97,7 +96,7 @@ final class MemberProcess {
     return start(command, log, readyLine, time);
   }
 
-  /** As {@code kill -9}. Data is never kept, and members that stop together would wait for each other for seconds. */
+  /** Sends SIGKILL, because members that shut down together would wait for each other for seconds. */
   void kill() {
     process.destroyForcibly().onExit().join();
   }

@@ -11,7 +11,7 @@ import java.util.List;
  * The memory of processes, from smaps_rollup; see proc(5).
  *
  * @param privateBytes pages that only one process maps
- * @param pssBytes these, and a proportional share of the pages that several processes map
+ * @param pssBytes the private pages, plus a proportional share of the pages that several processes map
  */
 public record Memory(long privateBytes, long pssBytes) {
   /** The sum over the processes. */

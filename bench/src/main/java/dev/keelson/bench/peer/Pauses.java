@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** The times for which Java has stopped all threads of a member, mostly to collect garbage, as it logs them itself. */
+/** Reads the members' stop-the-world pauses from the JVM's safepoint log. */
 public final class Pauses {
   private static final Pattern TOTAL = Pattern.compile("Total: (\\d+) ns");
 
@@ -18,7 +18,7 @@ public final class Pauses {
     this.logs = logs;
   }
 
-  /** From now on, until the members end. */
+  /** Enables the safepoint log on all members. */
   public static Pauses record(Cluster members) throws IOException, InterruptedException {
     var logs = new ArrayList<Path>();
     for (long pid : members.pids()) {

@@ -9,10 +9,10 @@ import java.util.regex.Pattern;
 /**
  * The resource usage of a process from /proc; see proc(5).
  *
- * @param compilerNanos the part of {@code cpuNanos} that Java's compilers took
+ * @param compilerNanos the part of {@code cpuNanos} that JIT compilers used
  */
 public record ProcReading(long cpuNanos, long compilerNanos, long pssBytes) {
-  /** As HotSpot names their threads. */
+  /** The names of HotSpot's compiler threads. */
   private static final Pattern COMPILER = Pattern.compile("C[12] Compiler.*");
 
   /** The sum over several processes. */
@@ -32,7 +32,7 @@ public record ProcReading(long cpuNanos, long compilerNanos, long pssBytes) {
     }
   }
 
-  /** Only the CPU time, which is cheap enough to poll. */
+  /** Reads only the CPU time, which is cheap enough to poll. */
   public static long cpuNanosOf(List<Long> pids) throws IOException {
     long sum = 0;
     for (long pid : pids) {

@@ -10,13 +10,13 @@ import java.util.OptionalDouble;
 import java.util.OptionalLong;
 
 /**
- * What processes without clients use together.
+ * The total resource usage of idle processes.
  *
  * <p>Disk writes are those of the whole block device, with the file system's journal, so the machine must be idle.
  * Linux's count for a process would not do: it charges a whole folio, up to 2 MB, for each small write.
  *
- * @param cpuPercent of one core
- * @param memory at the end
+ * @param cpuPercent the CPU usage in percent of one core
+ * @param memory the memory at the end of the measurement
  * @param diskMegabytesPerHour empty if the directory is not on a block device
  */
 public record Rest(double cpuPercent, Memory memory, OptionalDouble diskMegabytesPerHour) {
@@ -25,7 +25,7 @@ public record Rest(double cpuPercent, Memory memory, OptionalDouble diskMegabyte
 
   private static final int SECTOR_BYTES = 512;
 
-  /** Of processes that keep their data in {@code under}. */
+  /** Measures processes that keep their data in {@code under}. */
   public static Rest measure(List<Long> pids, Path under, Window window, Time time)
       throws IOException, InterruptedException {
     time.pause(window.warmUp());

@@ -8,9 +8,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What Linux tells about a thread in /proc; see proc(5).
+ * The name and CPU time of a thread, from /proc; see proc(5).
  *
- * @param name its first fifteen characters
+ * @param name the first 15 characters of the thread's name
  */
 public record ThreadReading(long id, String name, long cpuNanos) {
   /** USER_HZ is 100 on every Linux that we run on. */
@@ -21,7 +21,7 @@ public record ThreadReading(long id, String name, long cpuNanos) {
 
   private static final int SYSTEM_TICKS = 12;
 
-  /** All threads of a process that live now. */
+  /** Reads all live threads of a process. */
   static List<ThreadReading> ofProcess(long pid) {
     var found = new ArrayList<ThreadReading>();
     try (var threads = Files.newDirectoryStream(Path.of("/proc", Long.toString(pid), "task"))) {
@@ -30,7 +30,7 @@ public record ThreadReading(long id, String name, long cpuNanos) {
           found.add(new ThreadReading(Long.parseLong(String.valueOf(thread.getFileName())),
               Files.readString(thread.resolve("comm")).strip(), cpuNanos(thread)));
         } catch (IOException ended) {
-          // It ended since the directory was read.
+          // The thread has exited since the directory was listed.
         }
       }
     } catch (IOException e) {
@@ -39,7 +39,7 @@ public record ThreadReading(long id, String name, long cpuNanos) {
     return found;
   }
 
-  /** Of a thread or of a whole process, by its directory in /proc. */
+  /** Returns the CPU time of a thread or process, given its directory in /proc. */
   static long cpuNanos(Path home) throws IOException {
     var stat = Files.readString(home.resolve("stat"));
     var fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1);

@@ -1,8 +1,9 @@
 /**
- * The compared programs as processes on loopback. Both accept etcd's flags, so the same code starts both.
+ * Runs Keelson, etcd and Kubernetes as processes on loopback. Both stores accept etcd's flags, so the same code starts
+ * them.
  *
- * <p>Enter at {@link dev.keelson.bench.peer.Cluster}, which owns its processes and their data directories: closing it
- * ends and removes them.
+ * <p>Start at {@link dev.keelson.bench.peer.Cluster}, which owns its processes and their data directories. The main
+ * thread starts and stops processes, and one thread per process copies its output.
  *
  * <p>Must not know: workloads, reports.
  */

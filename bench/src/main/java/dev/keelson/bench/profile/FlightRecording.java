@@ -8,7 +8,7 @@ import jdk.jfr.consumer.RecordedEvent;
 import jdk.jfr.consumer.RecordedFrame;
 import jdk.jfr.consumer.RecordingFile;
 
-/** Samples of what a Java process does with its processor time, taken by the process itself while it runs. */
+/** Samples the CPU time of a running JVM with Java Flight Recorder. */
 final class FlightRecording {
   private static final String SAMPLE = "jdk.CPUTimeSample";
 
@@ -18,7 +18,7 @@ final class FlightRecording {
     this.pid = pid;
   }
 
-  /** What a thread did at one moment, innermost call first. */
+  /** One stack sample, with the class of each frame, innermost first. */
   record Sample(long thread, String threadName, List<String> classes) {}
 
   static FlightRecording start(long pid) throws IOException, InterruptedException {

@@ -21,7 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** Three settled members under one load: where their processor time goes, by thread and by stage. */
+/** Profiles the CPU time of warmed-up members under one workload, by thread and by stage. */
 public final class ProfileBench {
   private static final int MEMBERS = 3;
 
@@ -31,7 +31,9 @@ public final class ProfileBench {
   private final Time time;
   private final Consumer<String> progress;
 
-  /** @param under where data directories are made */
+  /**
+   * @param under the parent of the data directories
+   */
   public ProfileBench(Peer peer, Window window, Path under, Time time, Consumer<String> progress) {
     this.peer = peer;
     this.window = window;
@@ -40,7 +42,7 @@ public final class ProfileBench {
     this.progress = progress;
   }
 
-  /** Of a workload of the store. */
+  /** Profiles a workload of the store. */
   public List<Table> of(Workload workload) throws IOException, InterruptedException {
     try (var cluster = Cluster.start(peer, MEMBERS, under, time)) {
       Dataset.fill(peer.name(), cluster.target());
@@ -49,14 +51,14 @@ public final class ProfileBench {
     }
   }
 
-  /** Of ConfigMaps that are created through the Kubernetes API. */
+  /** Profiles the creation of ConfigMaps through the Kubernetes API. */
   public List<Table> ofCreates() throws IOException, InterruptedException {
     try (var cluster = KubeCluster.start(peer.program(), MEMBERS, under, time)) {
       return profileCreates(cluster.members(), cluster);
     }
   }
 
-  /** Of the store, while Kubernetes' own API server creates ConfigMaps in it. */
+  /** Profiles the store while kube-apiserver creates ConfigMaps in it. */
   public List<Table> ofUpstream(Peer apiserver) throws IOException, InterruptedException {
     try (var store = Cluster.start(peer, MEMBERS, under, time);
         var server = KubeApiserver.start(apiserver, store, time)) {
@@ -64,7 +66,7 @@ public final class ProfileBench {
     }
   }
 
-  /** Of one server that brings pods to hollow nodes. */
+  /** Profiles one server during a rollout on hollow nodes. */
   public List<Table> ofPods(FleetBench fleet) throws IOException, InterruptedException {
     var tables = new ArrayList<Table>();
     fleet.profile((members, rollOut) -> tables.addAll(profile(members, rollOut)));

@@ -8,14 +8,13 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * Processor time by thread, from what Linux counts, and by stage, from samples of Java's threads. Threads that do the
- * same in several members, or several times in one, are one line.
+ * CPU time by thread, from /proc, and by stage, from stack samples. Threads with the same role share one row.
  *
  * @param byThread in nanoseconds
  * @param byStage in samples
  */
 record Spent(Map<String, Long> byThread, Map<String, Long> byStage) {
-  /** Less than this part is not worth a line. */
+  /** Rows with a smaller share of the total are omitted. */
   private static final double LEAST = 0.005;
 
   static Spent between(List<ThreadReading> before, List<ThreadReading> after, List<FlightRecording.Sample> samples) {
@@ -24,7 +23,7 @@ record Spent(Map<String, Long> byThread, Map<String, Long> byStage) {
     var start = before.stream().collect(Collectors.toMap(ThreadReading::id, ThreadReading::cpuNanos));
     var byThread = new HashMap<String, Long>();
     for (var thread : after) {
-      // Linux cuts names; Java knows those of its threads whole.
+      // Linux truncates thread names, so Java's names are preferred.
       byThread.merge(role(names.getOrDefault(thread.id(), thread.name())),
           thread.cpuNanos() - start.getOrDefault(thread.id(), 0L), Long::sum);
     }
@@ -43,7 +42,7 @@ record Spent(Map<String, Long> byThread, Map<String, Long> byStage) {
     return table("thread", byThread, operations, byThread.values().stream().mapToLong(Long::longValue).sum());
   }
 
-  /** Java's threads alone; the samples stand for their time. */
+  /** Returns the shares of the stages, which cover only Java threads. */
   Table stages() {
     return table("stage (Java threads only)", byStage, 0, byStage.values().stream().mapToLong(Long::longValue).sum());
   }

@@ -5,14 +5,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 
-/** Names what a thread was doing, by the innermost call on its stack that belongs to one of these. */
+/** Assigns a stack sample to a stage, by the innermost frame with a known package prefix. */
 final class Stages {
   static final String OTHER = "other";
 
-  /** The first that matches decides. */
+  /** The stages by package prefix. The first match wins. */
   private static final Map<String, String> BY_PREFIX = new LinkedHashMap<>();
 
-  /** What many stages use counts for its caller. */
+  /** Packages that many stages use. Their time counts for the caller. */
   private static final Pattern SHARED =
       Pattern.compile("dev\\.keelson\\.orchestrator\\.(object|pod|schema|selector|value)\\.");
 
@@ -39,7 +39,9 @@ final class Stages {
 
   private Stages() {}
 
-  /** @param classes of the calls on a stack, innermost first */
+  /**
+   * @param classes the class of each frame, innermost first
+   */
   static String of(List<String> classes) {
     for (var name : classes) {
       if (SHARED.matcher(name).lookingAt()) {

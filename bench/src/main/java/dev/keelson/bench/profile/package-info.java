@@ -1,7 +1,7 @@
 /**
- * Where members spend their processor time under load: by thread, and by what the threads do.
+ * Profiles the members' CPU time under load, by thread and by stage.
  *
- * <p>Enter at {@link dev.keelson.bench.profile.ProfileBench}.
+ * <p>Start at {@link dev.keelson.bench.profile.ProfileBench}. The main thread runs everything.
  *
  * <p>Must not know: how fast anything is; {@code contest} compares.
  */

@@ -12,7 +12,7 @@ import dev.keelson.agent.network.proxy.iptables.RestoreScript;
 import dev.keelson.agent.network.proxy.iptables.ServiceChains;
 import java.util.Collection;
 
-/** Rules in the kernel, in a network namespace of their own. */
+/** A temporary network namespace for the proxy's rules. */
 final class Kernel implements AutoCloseable {
   private final String name = "keelson-bench-" + ProcessHandle.current().pid();
   private final Tools tools = Tools.inNamespace(name);
@@ -29,7 +29,7 @@ final class Kernel implements AutoCloseable {
     return new IptablesBackend(tools, Layout.USUAL);
   }
 
-  /** All chains at once, as kube-proxy writes them. */
+  /** Returns a script that rewrites all chains, as kube-proxy does. */
   static String script(PlanChange all) {
     return RestoreScript.all(ServiceChains.of(all.services().values().stream().flatMap(Collection::stream).toList(),
         all.place(), Family.IPV4, Layout.USUAL));

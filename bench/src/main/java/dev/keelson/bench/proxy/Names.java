@@ -20,11 +20,11 @@ import java.util.List;
 import java.util.Random;
 
 /**
- * Questions for names of services, over loopback. Client and server share this process, so the server's speed is what
- * its thread does in a second of the processor's time.
+ * Measures DNS queries for Services over loopback. The client threads share this process with the server, so the rate
+ * is per CPU second of the server's thread.
  */
 final class Names {
-  /** How many questions are on their way at a time. */
+  /** The number of client threads, each with one query in flight. */
   private static final int CLIENTS = 8;
 
   private Names() {}

@@ -6,7 +6,7 @@ import dev.keelson.base.time.SystemTime;
 import java.util.Arrays;
 import java.util.Locale;
 
-/** {@code ./dev bench proxy}: how long changes of services take, beside whole rewrites as kube-proxy makes them. */
+/** {@code ./dev bench proxy}: measures Service updates, compared with kube-proxy's full rewrites. */
 public final class ProxyBench {
   private static final int ROUNDS = 20;
   private static final int WARM_ROUNDS = 30;
@@ -69,7 +69,7 @@ public final class ProxyBench {
         theirs == 0 ? "-" : "%.4f".formatted(ours / theirs));
   }
 
-  /** In milliseconds. */
+  /** Returns the median duration in milliseconds. */
   private static double median(int rounds, Work work) throws Exception {
     var times = new double[rounds];
     for (int i = 0; i < rounds; i++) {

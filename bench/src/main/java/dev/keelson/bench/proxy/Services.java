@@ -24,7 +24,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CountDownLatch;
 
-/** Services with two endpoints each, as an API server has them. */
+/** Generates Services with two endpoints each. Only the main thread changes them. */
 final class Services {
   static final NodeLocation PLACE = new NodeLocation("m1", "", List.of("10.244.1.0/24"));
 
@@ -53,7 +53,7 @@ final class Services {
     return "10.%d.%d.%d".formatted(96 + (service >> 16), (service >> 8) & 255, service & 255);
   }
 
-  /** With another generation, the second endpoint is another one. */
+  /** Returns an EndpointSlice whose second endpoint depends on the generation. */
   static ObjectNode slice(int service, int generation) throws IOException {
     int high = (service >> 8) & 63;
     return (ObjectNode) JSON.readTree("""
@@ -65,12 +65,12 @@ final class Services {
         .formatted(service, high, service & 255, 5 + generation % 5));
   }
 
-  /** None of them is written yet. */
+  /** Returns the change for an initial sync. */
   PlanChange all() {
     return new PlanChange(PLACE, plans, plans, false);
   }
 
-  /** One endpoint has changed, and everything else is written. */
+  /** Returns an incremental change of one endpoint. */
   PlanChange change(int service, int generation) throws IOException {
     var key = ObjectKey.of(services.get(service));
     var former = new TreeMap<ObjectKey, List<PortPlan>>();
@@ -79,7 +79,7 @@ final class Services {
     return new PlanChange(PLACE, plans, former, true);
   }
 
-  /** A server that has these objects, and in which nothing happens. */
+  /** Returns a fake API client that lists these objects and delivers no watch events. */
   ApiClient api() {
     return (ApiClient) Proxy.newProxyInstance(ApiClient.class.getClassLoader(), new Class<?>[] {ApiClient.class},
         (_, method, arguments) -> switch (method.getName()) {

@@ -1,7 +1,7 @@
 /**
  * Measures the service proxy and DNS of a node, in a network namespace that the benchmark creates and removes.
  *
- * <p>Enter at {@link dev.keelson.bench.proxy.ProxyBench}.
+ * <p>Start at {@link dev.keelson.bench.proxy.ProxyBench}, which runs on the main thread.
  *
  * <p>Must not know: the API server; the Services are generated here.
  */

@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/** Collects figures of two sides. A figure that is added several times is shown as its median and range. */
+/** Collects the results of two sides, and shows repeated ones as median and range. Only the main thread uses it. */
 public final class Comparison {
   private static final String NONE = "-";
 
@@ -20,7 +20,7 @@ public final class Comparison {
   private final String theirs;
   private final Consumer<String> progress;
 
-  /** By title and side. */
+  /** The values by title and side. */
   private final Map<String, Map<String, List<Double>>> figures = new LinkedHashMap<>();
 
   private final Set<String> details = new HashSet<>();
@@ -28,7 +28,7 @@ public final class Comparison {
 
   private record Cell(String side, String title) {}
 
-  /** Reports each figure to {@code progress}. */
+  /** Reports each value to {@code progress}. */
   public Comparison(String ours, String theirs, Consumer<String> progress) {
     this.ours = ours;
     this.theirs = theirs;
@@ -41,7 +41,7 @@ public final class Comparison {
     progress.accept("%-18s %-56s %10s".formatted(side, title, number(value)));
   }
 
-  /** Adds a figure that {@link #summary} leaves out. */
+  /** Adds a value that {@link #summary} leaves out. */
   public void addDetail(String side, String title, double value) {
     details.add(title);
     add(side, title, value);
@@ -106,7 +106,7 @@ public final class Comparison {
     return (values.get((values.size() - 1) / 2) + values.get(values.size() / 2)) / 2;
   }
 
-  /** With at least three significant digits, down to a thousandth. */
+  /** Formats a value with at least three significant digits, and at most three decimals. */
   private static String number(double value) {
     return (value >= 100 ? "%,.0f" : value >= 10 ? "%.1f" : value >= 1 ? "%.2f" : "%.3f").formatted(value);
   }

@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 
-/** The manual's page on performance: a template without figures, and the sections of one run. */
+/** Fills the template of the manual's performance page with the sections of one run. Only the main thread uses it. */
 public final class Page {
   private final List<String> sections = new ArrayList<>();
 

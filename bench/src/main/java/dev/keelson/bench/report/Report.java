@@ -6,10 +6,10 @@ import java.util.function.Consumer;
  * Where a run's output goes.
  *
  * @param document gets Markdown
- * @param progress gets lines for the person who waits
+ * @param progress gets progress messages
  */
 public record Report(Consumer<String> document, Consumer<String> progress) {
-  /** Prints a section, in which {@code method} says how the figures were measured. */
+  /** Prints a section, in which {@code method} says how the results were measured. */
   public void table(String heading, String method, Table table) {
     document.accept("\n" + section(heading, method, table));
   }

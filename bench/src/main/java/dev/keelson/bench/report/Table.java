@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Rows of cells, the first of each to the left, all others to the right. */
+/** A Markdown table. The first column is aligned left, and all others right. */
 public record Table(List<String> head, List<List<String>> rows) {
   public String markdown() {
     var lines = all();

@@ -1,7 +1,7 @@
 /**
  * Formats the results for people and documents.
  *
- * <p>Enter at {@link dev.keelson.bench.report.Comparison}. Each comparison owns its figures.
+ * <p>Start at {@link dev.keelson.bench.report.Comparison}. Only the main thread adds results.
  *
  * <p>Must not know: processes, connections, clocks.
  */

@@ -18,7 +18,10 @@ import dev.keelson.orchestrator.types.core.v1.Pod;
 import java.util.Optional;
 import java.util.SplittableRandom;
 
-/** Nodes in three zones, and pods of ten deployments that come one after the other; when it is full, it starts anew. */
+/**
+ * Schedules pods of ten Deployments onto nodes in three zones, and starts over when the cluster is full. One JMH thread
+ * uses an instance.
+ */
 public final class Fleet {
   private static final int ZONES = 3;
   private static final int APPS = 10;
@@ -38,9 +41,9 @@ public final class Fleet {
   /** The constraints of the pods, besides resources. */
   public enum Desired {
     NOTHING,
-    /** That their zone may not have more than five pods more than another. */
+    /** A topology spread constraint over zones, with a maxSkew of 5. */
     EVEN_ZONES,
-    /** To be on a node with none of their kind, if possible. */
+    /** A preferred anti-affinity to pods of the same Deployment. */
     OTHER_NODES
   }
 
@@ -61,7 +64,7 @@ public final class Fleet {
     }
   }
 
-  /** One pod, from its JSON to its node; true if it found one. */
+  /** Parses and schedules one pod, and returns whether it got a node. */
   public boolean place() {
     if (pods > 0 && pods % (nodes * PODS_PER_NODE) == 0) {
       fill();

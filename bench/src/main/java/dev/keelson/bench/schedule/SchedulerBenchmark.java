@@ -14,7 +14,7 @@ import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.Warmup;
 
-/** {@code bench/run --jmh SchedulerBenchmark}. Pods a second that find a node, on one thread, as the cluster fills. */
+/** {@code bench/run --jmh SchedulerBenchmark}: measures pods scheduled per second on one thread. */
 @BenchmarkMode(Mode.Throughput)
 @OutputTimeUnit(TimeUnit.SECONDS)
 @Fork(value = 1, jvmArgsAppend = {"-Xmx1g", "-XX:+UseSerialGC"})

@@ -19,7 +19,7 @@ import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.Warmup;
 
-/** {@code bench/run --jmh StoreBenchmark}. Operations a second: keys put or read, events replayed, ranges, counts. */
+/** {@code bench/run --jmh StoreBenchmark}: measures the store's puts, reads, replays and compactions per second. */
 @BenchmarkMode(Mode.Throughput)
 @OutputTimeUnit(TimeUnit.SECONDS)
 @Fork(value = 1, jvmArgsAppend = {"--enable-native-access=ALL-UNNAMED", "-Xmx512m", "-XX:+UseSerialGC"})
@@ -29,7 +29,7 @@ public class StoreBenchmark {
   private static final int ROWS = 1_000;
   private static final int HELD_BYTES_MAX = 1 << 20;
 
-  /** Some thousand events of the benchmark's keys and values. */
+  /** About a thousand of the benchmark's events. */
   private static final int PAGE_BYTES = 280_000;
 
   /** How many revisions are compacted at a time. */
@@ -59,7 +59,7 @@ public class StoreBenchmark {
     return answer(state, thousand(state));
   }
 
-  /** The answer says how many keys there are behind the thousandth, so they are counted, but only once. */
+  /** The response includes the total count, so the remaining keys are counted, but only once. */
   @Benchmark
   @Group("firstThousandOfMillion")
   public RangeAnswer page(StoreState state) {
@@ -107,7 +107,7 @@ public class StoreBenchmark {
     }
   }
 
-  /** Watches the store's own thread compact; only the counter means something. */
+  /** Counts the revisions that the store's own thread compacts. Only the counter is meaningful. */
   @Benchmark
   @Group("compacting")
   public void compacted(StoreState state, Ordered ordered, Compaction compaction) throws InterruptedException {
@@ -128,7 +128,7 @@ public class StoreBenchmark {
     }
   }
 
-  /** Up to where compaction was asked for. */
+  /** The highest revision whose compaction was requested. */
   @State(Scope.Group)
   public static class Ordered {
     private final AtomicLong revision = new AtomicLong(OLDER);

@@ -34,7 +34,7 @@ public class StoreState {
   static final int KEYS = 1_000_000;
   static final int OVERWRITTEN = 200_000;
 
-  /** Puts of one log entry. */
+  /** The number of puts in one log entry. */
   static final int BATCH = 32;
 
   private static final int VALUE_BYTES = 256;
@@ -73,7 +73,7 @@ public class StoreState {
     return Objects.requireNonNull(store);
   }
 
-  /** One log entry. The put with revision r has the key r * STRIDE: the first million puts meet each key once. */
+  /** Applies one log entry. Revision r writes key r * STRIDE, so the first million puts write each key once. */
   void put() {
     long first = store().revision() + 1;
     var submissions = new ArrayList<Submission>(BATCH);
@@ -94,7 +94,7 @@ public class StoreState {
     return Bytes.wrap(Keys.key(SPACE, random.nextInt(KEYS)));
   }
 
-  /** So many keys in a row. */
+  /** Returns a random range of {@code count} consecutive keys. */
   KeyRange keys(int count) {
     int first = random.nextInt(KEYS - count);
     return KeyRange.of(Bytes.wrap(Keys.key(SPACE, first)), Bytes.wrap(Keys.key(SPACE, first + count)));

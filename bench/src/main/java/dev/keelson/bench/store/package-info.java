@@ -1,7 +1,8 @@
 /**
  * Benchmarks of the store with JMH, without log and network.
  *
- * <p>Enter at {@link dev.keelson.bench.store.StoreBenchmark}. Each benchmark owns a copy of one filled store.
+ * <p>Start at {@link dev.keelson.bench.store.StoreBenchmark}. Each benchmark runs on JMH's threads, and owns a copy of
+ * one filled store.
  *
  * <p>Must not know: Raft, gRPC.
  */

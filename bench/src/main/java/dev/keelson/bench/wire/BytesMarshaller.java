@@ -7,7 +7,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 
-/** Messages stay bytes, so that the generator's share of the two cores stays small. */
+/** Passes gRPC messages as raw bytes, so that the load generator uses little CPU. */
 enum BytesMarshaller implements MethodDescriptor.Marshaller<byte[]> {
   BYTES;
 

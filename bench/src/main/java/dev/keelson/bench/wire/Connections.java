@@ -18,16 +18,16 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
-/** TCP connections spread evenly over the endpoints. Answers arrive on the event loops; no other thread is involved. */
+/** gRPC connections, spread evenly over the endpoints. Callbacks run on Netty's event loops. Thread-safe. */
 public final class Connections implements AutoCloseable {
-  /** As many as the machine that the figures are for has cores. */
+  /** The number of cores of the reference machine. */
   private static final int EVENT_LOOPS = 2;
 
   private static final int CONNECT_SECONDS_MAX = 30;
   private static final int MESSAGE_BYTES_MAX = 64 << 20;
 
   static {
-    // To the JDK's log, which leaves out the frames: netty's own choice would be whatever the class path offers.
+    // The JDK's logger omits the frames. By default, Netty would pick any logger on the class path.
     InternalLoggerFactory.setDefaultFactory(JdkLoggerFactory.INSTANCE);
   }
 

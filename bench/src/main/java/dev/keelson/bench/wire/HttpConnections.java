@@ -24,7 +24,7 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLException;
 
-/** Connections of HTTP/1.1, each with somebody who asks. */
+/** Opens HTTP/1.1 connections, whose listeners run on Netty's event loops. Thread-safe. */
 public final class HttpConnections implements AutoCloseable {
   private static final int EVENT_LOOPS = 2;
 
@@ -38,7 +38,7 @@ public final class HttpConnections implements AutoCloseable {
     this.tls = tls;
   }
 
-  /** To servers whose certificates these authorities have signed. */
+  /** Returns a pool that trusts the CA certificates in this file. */
   public static HttpConnections secure(Path authorities) throws SSLException {
     return new HttpConnections(SslContextBuilder.forClient().trustManager(authorities.toFile()).build());
   }
@@ -69,7 +69,7 @@ public final class HttpConnections implements AutoCloseable {
     loops.shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly();
   }
 
-  /** Adds up an answer. */
+  /** Collects the status and body size of each response. */
   private static final class AnswerReader extends ChannelInboundHandlerAdapter {
     private final HttpListener listener;
     private int status;

@@ -3,7 +3,7 @@ package dev.keelson.bench.wire;
 import io.netty.buffer.ByteBuf;
 import java.util.function.Consumer;
 
-/** Who asks over one connection of HTTP/1.1. Called by the connection's loop; what goes to {@code wire} is sent. */
+/** The client of one HTTP/1.1 connection. The connection's event loop calls it, and {@code wire} sends a request. */
 public interface HttpListener {
   void connected(Consumer<byte[]> wire);
 

@@ -2,7 +2,7 @@ package dev.keelson.bench.wire;
 
 import java.nio.charset.StandardCharsets;
 
-/** Keys of eight bytes: a letter for the space and seven digits, of which the first goes on beyond 9, up to 79. */
+/** Builds keys of eight bytes: a prefix letter (the space) and seven digits. The first digit can go up to 79. */
 public final class Keys {
   public static final int BYTES = 8;
 

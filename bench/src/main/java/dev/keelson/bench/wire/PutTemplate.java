@@ -4,7 +4,7 @@ import com.google.protobuf.ByteString;
 import dev.keelson.api.proto.etcd.PutRequest;
 import java.util.random.RandomGenerator;
 
-/** An encoded put whose key and value are written over for each call. One caller's own. */
+/** An encoded put whose key and value are overwritten for each call. Each writer owns an instance. */
 public final class PutTemplate {
   private static final int KEY_OFFSET = 2;
 
@@ -22,7 +22,7 @@ public final class PutTemplate {
     valueOffset = request.length - valueBytes;
   }
 
-  /** Valid until the next call. The values are random, so that compression has no effect on the comparison. */
+  /** Returns a request that is valid until the next call. Its value is random, to defeat compression. */
   public byte[] fill(char space, int number, RandomGenerator random) {
     random.nextBytes(value);
     Keys.write(request, KEY_OFFSET, space, number);

@@ -15,7 +15,10 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** A gRPC server on loopback that accepts every request. It never responds, so a client sends no second one. */
+/**
+ * A gRPC server on loopback that accepts every request. It never responds, so a client sends no second one.
+ * Thread-safe.
+ */
 public final class SilentServer implements AutoCloseable {
   private final Semaphore requests = new Semaphore(0);
   private final String scheme;
@@ -34,7 +37,7 @@ public final class SilentServer implements AutoCloseable {
     return scheme + "://127.0.0.1:" + server.getPort();
   }
 
-  /** Whether one more request has arrived, or does so in that time. */
+  /** Waits for the next request, and returns false on timeout. */
   public boolean awaitRequest(Duration atMost) throws InterruptedException {
     return requests.tryAcquire(atMost.toNanos(), TimeUnit.NANOSECONDS);
   }

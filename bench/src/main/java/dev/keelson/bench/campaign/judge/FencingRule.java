@@ -13,11 +13,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Set;
 
-/** The fenced pod never runs twice, and is not stopped without need. */
+/** Checks that the fenced pod never runs twice, and is not killed needlessly. */
 final class FencingRule {
   /** No software on a frozen machine can prevent a write at the moment when it resumes; the manual says so. */
   private static final long AFTER_RESUMING = 1_000;
-  /** A kill is the result of what happened within the duration of a Lease. */
+  /** The duration of a Lease. Only faults within this time can justify a kill. */
   private static final long LEASE = 35_000;
   /** The manual promises that a fenced pod survives 20 s. The rest is for finding a server again. */
   private static final long HARMLESS = 15_000;

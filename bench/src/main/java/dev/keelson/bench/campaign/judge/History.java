@@ -23,14 +23,14 @@ final class History {
     return between(begin, end);
   }
 
-  /** With the one before and the one after, because a change may have happened at any time between two. */
+  /** Returns the moments in a range and the nearest on each side, since a change can occur anywhere between two. */
   Collection<Moment> between(long from, long to) {
     var first = moments.floorKey(from);
     var last = moments.ceilingKey(to);
     return moments.subMap(first == null ? from : first, true, last == null ? to : last, true).values();
   }
 
-  /** Whether a replica that ran at some point of this time has stopped by its end, while its machine went on. */
+  /** Whether a replica stopped during this time while its machine kept running. */
   boolean hasStopped(App app, long from, long to) {
     var period = List.copyOf(between(from, to));
     return period.stream().flatMap(moment -> moment.census().replicas().stream())

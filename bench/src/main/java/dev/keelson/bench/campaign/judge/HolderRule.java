@@ -13,9 +13,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Two machines that outside clients can reach respond for one address only briefly. */
+/** Checks that two machines respond to ARP requests for the same address only briefly. */
 final class HolderRule {
-  /** Bridges two ARP requests whose responses were lost. */
+  /** The longest gap within one conflict. It allows for two lost ARP responses. */
   private static final long GAP = 1_750;
 
   private HolderRule() {}
@@ -52,7 +52,7 @@ final class HolderRule {
         .allMatch(part -> part.getLast().time() - part.getFirst().time() <= limits.holders());
   }
 
-  /** Its kernel responds for an address that its agent cannot give up. */
+  /** Whether a hung machine explains the conflict: its kernel responds for an address that its agent cannot release. */
   private static boolean isHung(Holders holders, History history) {
     return history.between(holders.time(), holders.time()).stream()
         .anyMatch(moment -> holders.machines().stream().filter(node -> !moment.has(node, Kind.HANG)).count() < 2);

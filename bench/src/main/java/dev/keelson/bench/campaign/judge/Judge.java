@@ -15,7 +15,7 @@ import java.util.Optional;
 
 /** Applies all rules. Missing records are violations too, so an empty result means that each rule was checked. */
 public final class Judge {
-  /** The distance between two censuses. */
+  /** The interval between two censuses. */
   public static final long CENSUS_MILLIS = 250;
   public static final List<String> ADDRESSES = List.of("10.0.0.100", "10.0.0.200", "10.0.0.201");
 

@@ -10,12 +10,12 @@ import dev.keelson.bench.campaign.record.Records.Replica;
 import dev.keelson.bench.campaign.record.Span;
 import java.util.List;
 
-/** What was possible at one time, given the faults in effect and the processes that ran. */
+/** The state of the cluster at one census: the running processes, the active faults, and what could reach what. */
 record Moment(List<Integer> nodes, Census census, List<Span> faults) {
   /** Servers count as a majority once they listen for each other, but elect a leader and open their API later. */
   static final long SERVER_START = 15_000;
 
-  /** One for each census. A fault that is shorter than their distance counts for the next one. */
+  /** Returns a moment for each census. A fault that falls between two censuses counts for the later one. */
   static List<Moment> allOf(Records records) {
     var nodes = Records.nodes(records.witness());
     return records.censuses().stream().map(census -> new Moment(nodes, census, records.spans().stream()

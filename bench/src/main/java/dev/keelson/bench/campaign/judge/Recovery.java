@@ -7,7 +7,7 @@ import dev.keelson.bench.campaign.record.Stream;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What users see of a cluster that has recovered, apart from {@code keelson status}. */
+/** Decides from replicas and requests whether the cluster has recovered. */
 public final class Recovery {
   /** The requests of the last second may still be in flight. */
   private static final long IN_FLIGHT = 1_500;
@@ -15,7 +15,7 @@ public final class Recovery {
 
   private Recovery() {}
 
-  /** What is still wrong at the time of the census. */
+  /** Returns the problems that remain at the time of the census. */
   public static List<String> obstacles(List<Integer> nodes, Census census, List<Request> requests) {
     var found = new ArrayList<String>();
     for (var app : App.values()) {

@@ -8,8 +8,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * While a majority is connected and has a usable node, a pod that is gone, or that no other node can reach, is replaced
- * in time. The time starts again when a further replica or a usable node is lost, which may have been the replacement.
+ * Checks that a lost or unreachable pod is replaced in time while a majority is connected and has a usable node. The
+ * clock restarts when another replica or usable node is lost, because that loss may have hit the replacement.
  */
 final class ReplacementRule {
   private ReplacementRule() {}

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Finds the exemption for a request that has failed against {@link RequestRule}. */
+/** Finds the exemption for a request that violates {@link RequestRule}. */
 final class RequestExemptions {
   private static final long HUNG_ENDPOINT = 55_000;
   /** A replica leaves the census at its SIGTERM, but serves for this much longer. */
@@ -70,7 +70,7 @@ final class RequestExemptions {
     return request.stream().isKept() && request.detail().contains("reset");
   }
 
-  /** Who held the address of an outside request at about its time. */
+  /** Returns the holders of an outside request's address at about the time of the request. */
   private List<Holders> near(Request request) {
     var stream = request.stream();
     return holders.stream().filter(round -> stream.client() == Stream.OUTSIDE
@@ -78,7 +78,7 @@ final class RequestExemptions {
         && stream.app().equals(round.app())).toList();
   }
 
-  /** Clients go to the side that has announced the address last. It resets them, or has no endpoint yet. */
+  /** Clients go to the side that has announced the address last. That side resets them, or has no endpoint yet. */
   private boolean wasSplit(Request request, Holders round) {
     return history.between(round.time(), round.time()).stream()
         .filter(moment -> moment.nodes().stream()
@@ -87,7 +87,7 @@ final class RequestExemptions {
             : request.detail().contains("refused") && !HolderRule.haveEndpoints(round, moment));
   }
 
-  /** It may have, while the node is still Ready. */
+  /** Whether the request may have gone to a pod on a hung node that is still Ready. */
   private boolean wentToHungPod(Request request) {
     return history.between(request.time(), request.time()).stream().anyMatch(moment -> moment.faults().stream()
         .filter(fault -> fault.kind() == Kind.HANG && request.time() <= fault.injected() + HUNG_ENDPOINT)

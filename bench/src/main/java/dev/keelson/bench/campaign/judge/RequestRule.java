@@ -14,7 +14,7 @@ import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.TreeSet;
 
-/** While a client can reach a healthy replica, its requests fail only shortly after a fault begins or ends. */
+/** Checks that requests to a reachable, healthy replica fail only shortly after a fault begins or ends. */
 final class RequestRule {
   /** A request that was in flight when a fault began fails this much later. */
   static final long TIMEOUT = 1_000;
@@ -24,7 +24,7 @@ final class RequestRule {
   private static final long SILENCE = 3_000;
   /** Packet loss makes single requests fail, but hardly this many in a row. */
   private static final int LOST_IN_A_ROW = 20;
-  /** Failures that are closer are reported together. */
+  /** Failures that are closer than this are reported together. */
   private static final long GAP = 5_000;
 
   private final Records records;

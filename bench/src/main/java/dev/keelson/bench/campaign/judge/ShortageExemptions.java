@@ -10,7 +10,7 @@ import java.util.function.Predicate;
 /** Finds the exemption for a shortage of replicas that has lasted longer than {@link ReplacementRule} allows. */
 final class ShortageExemptions {
   private static final long HUNG_STATELESS = 350_000;
-  /** If the scheduler has chosen the hung node, that must be fenced too. */
+  /** If the scheduler has chosen the hung node, that node must be fenced too. */
   private static final long SECOND_FENCING = 35_000;
   private static final long FENCING = 33_000;
   private static final long STALL_REPORT = 25_000;
@@ -18,7 +18,7 @@ final class ShortageExemptions {
 
   private ShortageExemptions() {}
 
-  /** The limit applies again after a hang. */
+  /** After a hang ends, the normal limit applies again. */
   static Optional<Exemption> of(List<Moment> shortage, App app, long limit) {
     long recent = shortage.getFirst().time() - STALL_REPORT;
     if (explains(shortage, app, limit, fault -> fault.kind() == Kind.HANG)) {

@@ -12,11 +12,11 @@ import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** {@code keelson status} is not healthy during a lasting fault, and names a machine that has it. */
+/** Checks that {@code keelson status} reports a lasting fault and names an affected machine. */
 public final class StatusRule {
-  /** The cluster works during these, or repairs them by itself. */
+  /** The cluster works during these faults, or repairs them by itself. */
   private static final Set<Kind> MAY_GO_UNREPORTED = Set.of(Kind.LOSS, Kind.FLAP, Kind.FIREWALL, Kind.DISK_DAMAGE);
-  /** With less time than this beyond the limit, the command may not have run. */
+  /** A fault must outlast the limit by this long before a missing result counts as a violation. */
   private static final long ROOM = 25_000;
 
   private StatusRule() {}

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
 
-/** The violations as text, under their episodes. Times count from the beginning of the episode. */
+/** Formats violations, grouped by episode. Times count from the beginning of the episode. */
 public final class Verdict {
   private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("HH:mm:ss.S").withZone(ZoneOffset.UTC);
 
@@ -41,7 +41,7 @@ public final class Verdict {
         records.requests().size(), records.writes().acknowledged().size(), failures, violations.size() - failures);
   }
 
-  /** In UTC, as in the journals. */
+  /** Formats the time in UTC, as the journals do. */
   public static String timeOfDay(long time) {
     return TIME.format(Instant.ofEpochMilli(time));
   }

@@ -11,8 +11,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The endpoints that each node would know if the API passed on every change at once, whenever a majority is connected.
- * A node that is wrong even then cannot be blamed for its requests.
+ * Models the endpoints that each node would know if the API delivered every change at once while a majority is
+ * connected. A request that fails even in this ideal model is exempt.
  */
 final class Views {
   /** @param offline whether the node has booted and not reached the API since, so that it knows only its own pods */
@@ -55,7 +55,7 @@ final class Views {
         : isEachOffline(moment) || holders.stream().anyMatch(node -> misleads(moment, node, app)));
   }
 
-  /** Then no node announces a load balancer's address. */
+  /** Whether all reachable nodes are offline, in which case none announces a load balancer address. */
   private boolean isEachOffline(Moment moment) {
     return moment.nodes().stream().filter(node -> moment.connects(OUTSIDE, node, false))
         .allMatch(node -> view(moment, node).offline);

@@ -1,5 +1,5 @@
 /**
- * The rules of the fault campaign, as a pure function from records to violations. Enter at {@link
+ * The rules of the fault campaign, as a pure function from records to violations. Start at {@link
  * dev.keelson.bench.campaign.judge.Judge}.
  *
  * <p>Must not know: what the cluster believes. Which paths worked follows from the injected faults alone.

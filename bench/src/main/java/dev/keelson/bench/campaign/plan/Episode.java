@@ -28,7 +28,7 @@ public record Episode(Role role, List<Step> steps) {
     return new Episode(Role.named(parts[0].strip()), Arrays.stream(parts[1].split(";", -1)).map(Step::parse).toList());
   }
 
-  /** Until its last fault ends. */
+  /** Returns the time until the last fault ends. */
   public int seconds() {
     return steps.stream().mapToInt(Step::end).max().orElse(0);
   }

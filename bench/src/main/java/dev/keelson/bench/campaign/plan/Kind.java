@@ -65,7 +65,7 @@ public enum Kind {
     return this == PODS_ISOLATE || this == PODS_PARTIAL || this == PODS_ONE_WAY;
   }
 
-  /** Whether it makes no sense on a witness. */
+  /** Whether this kind needs a node, and so cannot apply to a witness. */
   public boolean needsNode() {
     return affectsOnlyPodTraffic() || this == RUNTIME_FREEZE || this == FIREWALL || this == DRAIN;
   }

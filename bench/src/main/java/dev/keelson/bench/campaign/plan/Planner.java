@@ -9,7 +9,7 @@ import java.util.SplittableRandom;
 
 /** Derives a plan from a seed. Kinds are drawn like cards from a deck, so that each occurs before any is repeated. */
 public final class Planner {
-  /** What the cluster is expected to need after an episode. It only decides how many fit into the minutes. */
+  /** The expected recovery time after an episode. It only determines how many episodes fit into a plan. */
   static final int RECOVERY_SECONDS = 20;
 
   private static final List<Integer> DURATIONS = List.of(2, 20, 20, 60, 60);
@@ -36,7 +36,7 @@ public final class Planner {
     operations = new ArrayList<>(kinds.stream().sorted().filter(kind -> kind.scope == Kind.Scope.OPERATION).toList());
   }
 
-  /** The plan for fewer minutes is the beginning of that for more. */
+  /** For the same seed, a shorter plan is a prefix of a longer one. */
   public static Plan plan(long seed, int minutes, boolean witness, Set<Kind> kinds) {
     return new Planner(seed, witness, kinds).fill(minutes * 60);
   }
@@ -90,7 +90,9 @@ public final class Planner {
     return steps;
   }
 
-  /** Chooses the machines. The first step hits the one with the role. A step waits if its machine is taken. */
+  /**
+   * Chooses the machines. The first step hits the one with the role. A step waits while its machine has another fault.
+   */
   private Step place(List<Step> others, int start, Kind kind) {
     var candidates = shuffled(witness && kind.needsNode() ? List.of("a", "b") : List.of("a", "b", "c"));
     if (others.isEmpty() || random.nextInt(3) == 0) {

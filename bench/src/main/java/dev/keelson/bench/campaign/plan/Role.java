@@ -8,7 +8,7 @@ import java.util.stream.Collectors;
 public enum Role {
   /** Leads the store. */
   LEADER,
-  /** A server that does not. */
+  /** A server that does not lead the store. */
   FOLLOWER,
   /** Announces the load balancer address of the spread Deployment. */
   HOLDER,

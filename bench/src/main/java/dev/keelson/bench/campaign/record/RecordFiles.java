@@ -36,7 +36,7 @@ public record RecordFiles(Path directory) {
   public static final String WITNESS = "witness";
 
   private static final String WRITER = "writer.log";
-  /** Over ten seconds of any file. */
+  /** Enough for the last ten seconds of any file. */
   private static final int TAIL_BYTES = 64 << 10;
 
   public void append(String file, String line) {
@@ -71,7 +71,7 @@ public record RecordFiles(Path directory) {
     return lines(file, Long.MAX_VALUE).stream().map(parser).sorted(comparingLong(time)).toList();
   }
 
-  /** The words of the complete lines within the last bytes. */
+  /** Returns the words of each complete line in the file's last {@code bytes}. */
   private List<String[]> lines(String file, long bytes) {
     var path = directory.resolve(file);
     if (!Files.exists(path)) {

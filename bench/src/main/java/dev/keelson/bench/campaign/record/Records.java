@@ -38,7 +38,7 @@ public record Records(
    * The processes on the machines, as their kernels list them.
    *
    * @param servers the machines on which a server or witness listens
-   * @param agents those on which an agent has completed its start
+   * @param agents the machines on which an agent has completed its start
    */
   public record Census(long time, List<Integer> servers, List<Integer> agents, List<Replica> replicas) {
     static Census parse(String[] words) {
@@ -87,7 +87,7 @@ public record Records(
   public record Holders(long time, String address, List<Integer> machines) {
     private static final Map<String, App> BALANCED = Map.of("10.0.0.200", App.SPREAD, "10.0.0.201", App.SINGLE);
 
-    /** Empty for the API's address. */
+    /** Returns the application behind the address, or empty for the API's address. */
     public Optional<App> app() {
       return Optional.ofNullable(BALANCED.get(address));
     }
@@ -98,7 +98,7 @@ public record Records(
     }
   }
 
-  /** One run of {@code keelson status} that came to a result. */
+  /** One run of {@code keelson status} that produced a result. */
   public record Status(long begin, long end, int machine, String health, String problems) {
     static Status parse(String[] words) {
       return new Status(Long.parseLong(words[0]), Long.parseLong(words[1]), number(words[2]), words[3], rest(words, 4));
@@ -116,7 +116,7 @@ public record Records(
   /**
    * The keys that a client has added to a ConfigMap.
    *
-   * @param stored those that it has at the end; empty if it could not be read
+   * @param stored the keys in the ConfigMap at the end; empty if it could not be read
    */
   public record Writes(Set<String> acknowledged, Set<String> stored) {}
 

@@ -8,7 +8,7 @@ import java.util.Optional;
  * The requests of one client to one target.
  *
  * @param client its machine, or {@link #OUTSIDE}
- * @param name as in {@code bench/scripts/campaign.yaml}
+ * @param name the stream's name in {@code bench/scripts/campaign.yaml}
  */
 public record Stream(int client, String name) {
   public static final int OUTSIDE = 0;
@@ -23,7 +23,7 @@ public record Stream(int client, String name) {
     return all;
   }
 
-  /** Empty for DNS, which each node serves itself. */
+  /** Returns the target application, or empty for DNS, which each node serves itself. */
   public Optional<App> app() {
     return name.equals("dns") ? Optional.empty() : Optional.of(App.named(name.split("-", -1)[0]));
   }
