@@ -79,7 +79,7 @@ static bool was_removed(void) {
   return errno == ENOENT || errno == ENODEV;
 }
 
-/* Returns whether the cgroup itself is known to have had no process. */
+/* Kills the processes directly in a cgroup. Returns whether it is known to have been empty. */
 static bool kill_members(int group) {
   int file = openat(group, "cgroup.procs", O_RDONLY);
   if (file < 0) return was_removed();
@@ -104,7 +104,7 @@ static bool kill_members(int group) {
   return empty;
 }
 
-/* The same for a cgroup and all below it. */
+/* Kills all processes in a cgroup and its descendants. Returns whether they are known to have been empty. */
 static bool kill_tree(int parent, const char *name, int depth) {
   int group = openat(parent, name, O_RDONLY | O_DIRECTORY);
   if (group < 0) return was_removed();
@@ -183,7 +183,7 @@ static bool write_watchdog(char byte) {
   return watchdog < 0 || write(watchdog, &byte, 1) == 1;
 }
 
-/* Fails for a driver with "nowayout". The guard then stays, because its exit would reset the machine. */
+/* Fails for a driver with "nowayout". The guard then keeps running, because its exit would reset the machine. */
 static bool disarm_watchdog(void) {
   int option = WDIOS_DISABLECARD;
   if (watchdog >= 0 && ioctl(watchdog, WDIOC_SETOPTIONS, &option) != 0 && errno == EBUSY) return false;
@@ -212,7 +212,7 @@ static const char *apply_request(void) {
   pod_count = count;
   dismissed = count == 0;
   last_request = now();
-  /* Not at the start: an agent that stalls or exits before its first request must not cause a reset. */
+  /* Arms the watchdog only now, so that an agent that fails before its first request causes no reset. */
   if (unarmed_device) arm_watchdog(unarmed_device, watchdog_seconds);
   unarmed_device = NULL;
   return NULL;
@@ -259,12 +259,12 @@ static void set_timer(int timer, int millis) {
   timerfd_settime(timer, 0, &time, NULL);
 }
 
-/* A guard that is told to exit kills its pods first. */
+/* On a termination signal, the guard kills its pods before it exits. */
 static void terminate(int number) {
   terminating = number;
 }
 
-/* No real-time priority: the kernel would then refuse to enable the cpu controller of cgroups. */
+/* Avoids real-time priority, with which the kernel would refuse to enable the cgroup cpu controller. */
 static void protect_self(void) {
   setsid();
   signal(SIGTERM, terminate);
