@@ -1,3 +1,4 @@
+/* A minimal gRPC client over HTTP/2, with one call at a time. */
 #include "quick.h"
 
 #include <stdio.h>
@@ -9,26 +10,26 @@ enum { DATA, HEADERS, RST_STREAM = 3, SETTINGS, PUSH_PROMISE, PING, GOAWAY, WIND
 enum { END_STREAM = 1, ACK = 1, END_HEADERS = 4, PADDED = 8, PRIORITY = 32 };
 enum { HEAD_BYTES = 9, FRAME_BYTES_MAX = 16384, WINDOW_BYTES_INITIAL = 65535, SETTING_BYTES = 6, PREFIX_BYTES = 5 };
 enum { SETTINGS_INITIAL_WINDOW_SIZE = 4 };
-/* With the other fields, it fits into one frame. */
+/* Small enough for all headers to fit into one frame. */
 enum { TOKEN_BYTES_MAX = 8192 };
-/* As Java with the defaults of --keepalive-time and --keepalive-timeout. */
+/* The values that Java uses with the defaults of --keepalive-time and --keepalive-timeout. */
 enum { PING_PAUSE_MS = 10000, PING_TIMEOUT_MS = 6000 };
-/* The windows for receiving are renewed after this much. */
+/* The receive windows are replenished after this many bytes. */
 enum { RENEWAL_BYTES = 1 << 20 };
 
 /* ---- sending ---- */
 
-/* Frames wait here, so that a request that is short leaves as one packet. */
+/* Buffers frames, so that a short request is sent as one packet. */
 static unsigned char outgoing[2 * FRAME_BYTES_MAX];
 static size_t waiting;
 static int64_t stream_window, connection_window, initial_window;
 
 static int call_stream; /* 1 for the first call, 3 for the second */
 static char token[TOKEN_BYTES_MAX + 1];
-/* Gets the messages of a stream, and says whether to go on; NULL in a call with one answer. */
+/* Receives a stream's messages, and returns whether to continue. NULL for a unary call. */
 static bool (*listener)(struct bytes message);
 
-/* What cannot be sent shows when the answer is read. */
+/* Ignores a failed write, which shows when the response is read. */
 static void flush(void) {
   channel_write(outgoing, waiting);
   waiting = 0;
@@ -50,7 +51,7 @@ static void add_frame(int type, int flags, int stream, const void *payload, size
   add(payload, length);
 }
 
-/* HPACK: a literal without a table. Only a token is too long for a length in one byte. */
+/* Writes an HPACK literal without indexing. Only a token needs more than one byte for its length. */
 static size_t add_field(unsigned char *block, const char *name, const char *value) {
   size_t at = (size_t)sprintf((char *)block, "%c%c%s", 0, (int)strlen(name), name), length = strlen(value);
   if (length >= 0x7f) {
@@ -94,7 +95,7 @@ static size_t prefix_length;
 static unsigned char *message;
 static size_t message_length, message_whole;
 
-/* How the call stands; failed means that Java has to look at the record. */
+/* The state of the call. FAILED means that Java must interpret the record. */
 static enum { OPEN, ENDED, FAILED } state;
 
 static bool read_frame(void) {
@@ -136,7 +137,7 @@ static void take_settings(void) {
   add_frame(SETTINGS, ACK, 0, "", 0);
 }
 
-/* What a frame carries without padding and priority. */
+/* Returns the frame's payload without padding and priority. */
 static bool take_content(struct bytes *content) {
   size_t from = (frame.flags & PADDED) != 0;
   size_t padding = from > 0 && frame.length > 0 ? frame.payload[0] : 0;
@@ -148,7 +149,7 @@ static bool take_content(struct bytes *content) {
   return true;
 }
 
-/* Takes as much of a piece as belongs to the current message. */
+/* Consumes the part of a piece that belongs to the current message. */
 static bool take_message(struct bytes *piece) {
   while (piece->length > 0 && prefix_length < PREFIX_BYTES) {
     prefix[prefix_length++] = *piece->at++;
@@ -176,7 +177,7 @@ static bool has_message(void) {
 
 static bool take_data(struct bytes piece) {
   while (piece.length > 0) {
-    if (has_message() || !take_message(&piece)) { /* a second message is only expected of a stream */
+    if (has_message() || !take_message(&piece)) { /* only a stream may have a second message */
       return false;
     }
     if (listener != NULL && has_message()) {
@@ -202,7 +203,7 @@ static void renew_windows(void) {
   }
 }
 
-/* HPACK's integers, as far as they are short enough for a header of ours. */
+/* Reads an HPACK integer, and fails if it is larger than any valid header needs. */
 static bool take_integer(struct bytes *block, int bits, size_t *value) {
   size_t mask = (1U << bits) - 1;
   if (block->length == 0) {
@@ -224,7 +225,7 @@ static bool take_integer(struct bytes *block, int bits, size_t *value) {
   return true;
 }
 
-/* Whether the next text of a header block is this one, plain or in Huffman's code. */
+/* Reads an HPACK string, and sets *same if it equals the plain or the Huffman-coded text. */
 static bool take_text(struct bytes *block, const char *plain, const char *packed, bool *same) {
   bool is_packed = block->length > 0 && *block->at >= 0x80;
   const char *expected = is_packed ? packed : plain;
@@ -238,7 +239,7 @@ static bool take_text(struct bytes *block, const char *plain, const char *packed
   return true;
 }
 
-/* Whether the trailers say that all went well. All else in them is for Java, which can read it. */
+/* Whether the trailers have grpc-status 0. Java interprets any other status. */
 static bool says_ok(struct bytes block) {
   bool ok = false;
   while (block.length > 0) {
@@ -261,7 +262,7 @@ static bool says_ok(struct bytes block) {
   return ok;
 }
 
-/* A block of several frames is too long for good news. */
+/* A header block of several frames counts as a failure, because successful responses have short headers. */
 static void take_headers(void) {
   struct bytes block;
   if (frame.stream != call_stream || !take_content(&block) || (frame.flags & END_HEADERS) == 0) {
@@ -289,7 +290,7 @@ static void take_window(void) {
   }
 }
 
-/* A stream may be silent for ever, but its server has to answer pings. The timer does not run while the listener prints. */
+/* Waits for a frame, and pings a silent server. The timer is stopped while the listener prints. */
 static bool await_frame(void) {
   bool silent = !channel_is_readable_within(PING_PAUSE_MS);
   set_timer(PING_TIMEOUT_MS);
@@ -332,8 +333,9 @@ static void receive(void) {
 /* ---- the call ---- */
 
 /*
- * The server's hello has to come before the request: one that speaks something else, or refuses our certificate, shows only
- * then. It may send as much at once as an answer can have, and has to do without a table of headers.
+ * Exchanges HTTP/2 prefaces. It waits for the server's preface before any request, because only that shows that the
+ * server speaks HTTP/2 and accepts our certificate. The settings allow the largest window, and disable HPACK's dynamic
+ * table.
  */
 bool greet(void) {
   static const unsigned char settings[] = {0, 1, 0, 0, 0, 0, 0, 2, 0, 0, 0, 0, 0, 4, 0x7f, 0xff, 0xff, 0xff};
@@ -395,14 +397,14 @@ static void call(const char *method, struct bytes request) {
   }
 }
 
-/* False when it is not certain that all went well. */
+/* Makes a unary call. Returns true only if it has certainly succeeded. */
 bool ask(const char *method, struct bytes request, struct bytes *answer) {
   call(method, request);
   *answer = (struct bytes){message, message_whole};
   return state == ENDED;
 }
 
-/* Returns when the stream has ended, for whatever reason, or the listener has had enough. */
+/* Returns when the stream ends or the listener returns false. */
 void follow(const char *method, struct bytes request, bool (*given)(struct bytes message)) {
   listener = given;
   call(method, request);

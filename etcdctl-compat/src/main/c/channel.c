@@ -1,3 +1,4 @@
+/* Parses an endpoint, and reads and writes its TCP or TLS connection. */
 #define _GNU_SOURCE
 #include "quick.h"
 
@@ -11,14 +12,14 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
-/* Longer names go to Java, and every header field stays shorter than 127 bytes, which HPACK writes as one. */
+/* Longer addresses are left to Java, so that the header's length fits into one HPACK byte. */
 enum { ADDRESS_BYTES_MAX = 100 };
 
 static int connection = -1;
 static bool secure;
 static char address[ADDRESS_BYTES_MAX + 1], parts[ADDRESS_BYTES_MAX + 1], *host, *port;
 
-/* Splits "host:port" or "[host]:port"; nothing else is understood. */
+/* Splits "host:port" or "[host]:port", and rejects anything else. */
 static bool split(char *text) {
   port = strrchr(text, ':');
   if (port == NULL) {
@@ -40,7 +41,7 @@ static bool split(char *text) {
   return *text != 0 && text[strspn(text, allowed)] == 0;
 }
 
-/* Like Java, to the first address of a name, which is one of IPv4. */
+/* Connects to a name's first IPv4 address, as Java does. */
 bool channel_connect(void) {
   struct addrinfo wanted = {.ai_family = strchr(host, ':') == NULL ? AF_INET : AF_INET6, .ai_socktype = SOCK_STREAM};
   struct addrinfo *found;
@@ -69,7 +70,7 @@ bool channel_select(const char *endpoint) {
   size_t scheme = plain ? sizeof http - 1 : encrypted ? sizeof https - 1 : 0;
   secure = encrypted || files;
   if ((plain && files) || length < scheme || length - scheme > ADDRESS_BYTES_MAX) {
-    return false; /* also for files that nobody needs, which may be wrong */
+    return false; /* Java also validates TLS files that an http:// endpoint does not need */
   }
   memcpy(address, endpoint + scheme, length - scheme);
   address[length - scheme] = 0;

@@ -1,3 +1,4 @@
+/* Collects the notes and the record for Java, and execs it. */
 #define _GNU_SOURCE
 #include "quick.h"
 
@@ -12,18 +13,18 @@
 #include <sys/time.h>
 #include <unistd.h>
 
-/* What Java has to know. This variable also keeps the launcher from starting this program once more. */
+/* The notes for Java. This variable also keeps the launcher from starting this program again. */
 static char notes[256] = "KEELSON_ETCDCTL_HANDOVER=java";
 static size_t lasting = sizeof "KEELSON_ETCDCTL_HANDOVER=java" - 1;
 
-/* A file without a name, with what the server has sent. */
+/* The memfd that records the bytes from the server. */
 static int record_file = -1;
 static size_t record_room;
 
 static char **launcher;
 static char **environment;
 
-/* Runs in the signal handler as well: nothing here may allocate. */
+/* Also runs in the signal handler, so it must not allocate. */
 void hand_over(void) {
   sigset_t alarm;
   set_timer(0);
@@ -52,7 +53,7 @@ void set_timer(int64_t millis) {
   setitimer(ITIMER_REAL, &timer, NULL);
 }
 
-/* Without the timer, Java cannot get half a note. */
+/* Stops the timer first, so that a timeout cannot hand over a partial note. */
 void note_for_now(const char *text) {
   set_timer(0);
   snprintf(notes + lasting, sizeof notes - lasting, "%s", text);
@@ -74,7 +75,7 @@ void record_up_to(size_t bytes) {
     return;
   }
   struct rlimit size = {RLIM_INFINITY, RLIM_INFINITY};
-  getrlimit(RLIMIT_FSIZE, &size); /* "ulimit -f" counts for this file too, and would kill us after the request */
+  getrlimit(RLIMIT_FSIZE, &size); /* "ulimit -f" applies to a memfd too, and would kill us after the request */
   if (size.rlim_cur != RLIM_INFINITY || (record_file = memfd_create("record", MFD_CLOEXEC)) < 0) {
     hand_over();
   }
@@ -83,7 +84,7 @@ void record_up_to(size_t bytes) {
   note(text);
 }
 
-/* To Java, a record that ends early is a connection that was lost. */
+/* Java treats a truncated record as a lost connection. */
 void record(const void *from, size_t length) {
   length = length < record_room ? length : record_room;
   if (length > 0) {
@@ -143,5 +144,5 @@ void catch_alarm(void) {
   signal(SIGPIPE, SIG_IGN);
   signal(SIGALRM, out_of_time);
   sigemptyset(&none);
-  sigprocmask(SIG_SETMASK, &none, NULL); /* whoever started us may have blocked the alarm */
+  sigprocmask(SIG_SETMASK, &none, NULL); /* the parent may have blocked SIGALRM */
 }

@@ -13,7 +13,7 @@
 #include <unistd.h>
 
 enum { ATTEMPT_MS = 5000, ROUND_PAUSE_MS = 250 };
-/* etcd grants no longer lease. */
+/* etcd's maximum TTL. */
 static const uint64_t SECONDS_MAX = 9000000000;
 
 static struct bytes login, renewal;
@@ -59,7 +59,7 @@ static void renew(int64_t millis_left) {
   set_timer(0);
 }
 
-/* Renews the lease until one of these blocked signals arrives. Returns false if the lease is lost before. */
+/* Renews the lease until one of these blocked signals arrives. Returns false if the lease is lost first. */
 static bool keep_until(const sigset_t *signals) {
   for (int64_t now = now_ms(); now < expires_at; now = now_ms()) {
     int64_t pause = (renew_at < expires_at ? renew_at : expires_at) - now;

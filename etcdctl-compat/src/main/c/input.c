@@ -1,3 +1,4 @@
+/* Reads values, passwords and transactions from standard input. */
 #define _GNU_SOURCE
 #include "quick.h"
 
@@ -6,7 +7,7 @@
 #include <sys/mman.h>
 #include <unistd.h>
 
-/* Above what one request can hold. */
+/** More than one request can hold. */
 enum { VALUE_BYTES_MAX = 1 << 30 };
 
 static _Noreturn void fail(const char *why) {
@@ -14,7 +15,7 @@ static _Noreturn void fail(const char *why) {
   _exit(128);
 }
 
-/* Whether Java would read no further than this piece. */
+/* Whether this piece completes the input that Java would read. */
 static bool is_last(const char *piece, size_t length, enum until until) {
   static int lines;
   static bool filled;
@@ -30,8 +31,9 @@ static bool is_last(const char *piece, size_t length, enum until until) {
 }
 
 /*
- * What a command takes from standard input; never empty. It is kept in a file without a name, which takes the place of standard
- * input, so that Java can read it once more. From the first byte that is taken here there is no way back but the whole input.
+ * Reads a command's standard input, which is never empty on return. The bytes are copied to a memfd that replaces
+ * standard input, so that Java can read them again. After the first read, a handover must wait until the input is
+ * complete.
  */
 struct bytes read_input(enum until until) {
   if (until != UNTIL_END && isatty(STDIN_FILENO)) {

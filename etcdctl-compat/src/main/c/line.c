@@ -1,3 +1,4 @@
+/* Parses the command line and ETCDCTL_* variables. Hands over to Java if it does not know a part. */
 #include "quick.h"
 
 #include <ctype.h>
@@ -14,7 +15,7 @@ static const char *const CONSISTENCIES[] = {"l", "s", NULL};
 
 enum kind { TEXT, TRUTH, NUMBER, HEXADECIMAL, DURATION, CHOICE };
 
-/* Flags that are set by variables as well are those of every command. */
+/* The supported flags. Those for ANY command can also be set by environment variables. */
 static const struct flag {
   const char *name;
   int commands;
@@ -65,7 +66,7 @@ enum { VARIES = -1 };
 static const struct command_words {
   const char *first, *second;
   enum command command;
-  int count; /* of further words */
+  int count; /* the number of positional arguments */
   const char *method;
 } COMMANDS[] = {
     {"get", NULL, GET, VARIES, "KV/Range"},
@@ -111,7 +112,7 @@ bool is_plain_output(void) {
   return line.format == 0 && !line.hex;
 }
 
-/* Only what every reader of numbers understands alike: digits, no sign, nothing that overflows. */
+/* Parses unsigned digits without overflow, and leaves any other number to Java. */
 int64_t number(struct bytes text, int radix) {
   if (text.length == 0 || (radix == 10 && text.length > 1 && text.at[0] == '0')) {
     hand_over();
@@ -160,7 +161,7 @@ static int64_t truth(const char *text) {
 
 static void set(const struct flag *flag, const char *text) {
   if (given[flag - FLAGS]) {
-    hand_over(); /* twice: some flags add up, for others the last one wins */
+    hand_over(); /* Java knows whether a repeated flag accumulates or overrides */
   }
   given[flag - FLAGS] = true;
   if (flag->kind == TEXT) {
@@ -177,7 +178,7 @@ static void set(const struct flag *flag, const char *text) {
   }
 }
 
-/* Returns how many further arguments belong to it. */
+/* Returns how many of the following arguments it has consumed. */
 static int read_flag(const char *name, const char *next) {
   size_t length = strcspn(name, "=");
   for (const struct flag *flag = FLAGS; flag < FLAGS + FLAGS_COUNT; flag++) {
@@ -216,7 +217,7 @@ static void add_word(char *word) {
   line.texts[line.count] = NULL;
 }
 
-/* Returns how many further arguments belong to it. */
+/* Returns how many of the following arguments it has consumed. */
 static int read_command(char **arguments) {
   for (const struct command_words *known = COMMANDS; known < COMMANDS + sizeof COMMANDS / sizeof *COMMANDS; known++) {
     if (strcmp(arguments[0], known->first) == 0 &&
@@ -230,7 +231,7 @@ static int read_command(char **arguments) {
   hand_over();
 }
 
-/* Whether a variable is that of a flag: ETCDCTL_COMMAND_TIMEOUT for command-timeout. */
+/* Whether a variable belongs to a flag, as ETCDCTL_COMMAND_TIMEOUT does to command-timeout. */
 static bool names(const char *variable, const char *flag) {
   for (; *flag != 0; variable++, flag++) {
     if (*variable != (*flag == '-' ? '_' : toupper((unsigned char)*flag))) {

@@ -1,3 +1,4 @@
+/* Connects, logs in, and runs the command as far as this program can. quick.h has an overview. */
 #define _GNU_SOURCE
 #include "quick.h"
 
@@ -6,12 +7,12 @@
 #include <time.h>
 #include <unistd.h>
 
-/* How long to wait for what Java can ask again. Java has more patience. */
+/* The timeout for requests that Java can repeat with its own, longer timeout. */
 enum { PATIENCE_MS = 1000 };
-/* Enough for every failure of a command whose success is printed here. */
+/* Enough to record any error response to a command whose success this program prints. */
 enum { RECORD_BYTES_MAX = 48 << 10 };
 
-/* To the first endpoint that answers; but the status of one endpoint cannot be had from the next. */
+/* Connects to the first reachable endpoint. "endpoint status" never skips an endpoint. */
 static bool reach(void) {
   for (line.endpoint = line.endpoints; line.endpoint != NULL && channel_select(line.endpoint);) {
     if (channel_connect()) {
@@ -23,7 +24,7 @@ static bool reach(void) {
   return false;
 }
 
-/* Returns only after a success. Java would send the request again. */
+/* Returns only on success. Otherwise it hands over, and Java repeats the request. */
 struct bytes ask_repeatable(const char *method, struct bytes request) {
   struct bytes answer;
   set_timer(PATIENCE_MS);
@@ -34,7 +35,7 @@ struct bytes ask_repeatable(const char *method, struct bytes request) {
   return answer;
 }
 
-/* Returns only after a success. Java would report any other outcome, and not send the request again. */
+/* Returns only on success. Otherwise it hands over, and Java reports the failure without repeating the request. */
 static struct bytes ask_once(const char *method, struct bytes request) {
   struct bytes answer;
   note_call(method);
@@ -54,7 +55,7 @@ int64_t now_ns(void) {
   return now.tv_sec * INT64_C(1000000000) + now.tv_nsec;
 }
 
-/* With a time as Go writes it: in the largest unit that leaves a digit before the point, without zeros at the end. */
+/* Formats the duration as Go does: in the largest unit that leaves a digit before the point, without trailing zeros. */
 static void report_health(int64_t took_ns) {
   bool seconds = took_ns >= 1000000000, millis = took_ns >= 1000000;
   char took[32];
@@ -94,12 +95,12 @@ static void run_unary(struct bytes request) {
 
 int main(int count, char **arguments) {
   if (count < 2) {
-    return 0; /* the launcher has asked whether this program starts here at all */
+    return 0; /* the launcher checks whether this program runs on this machine */
   }
   prepare_handover(arguments + 1);
   for (int stream = STDIN_FILENO; stream <= STDERR_FILENO; stream++) {
     if (fcntl(stream, F_GETFD) < 0) {
-      hand_over(); /* or our connection would take its number */
+      hand_over(); /* otherwise our socket would get this descriptor */
     }
   }
   read_line(count - 2, arguments + 2);

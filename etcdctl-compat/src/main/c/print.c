@@ -1,3 +1,4 @@
+/* Validates and prints responses in the default output format. */
 #include "quick.h"
 
 #include <errno.h>
@@ -5,7 +6,7 @@
 #include <string.h>
 #include <unistd.h>
 
-/* What a shell reports of a program that the signal for a broken pipe ended. */
+/* The exit code that a shell reports for SIGPIPE. */
 enum { NOBODY_READS = 128 + 13 };
 
 static void fail_output(void) {
@@ -33,7 +34,7 @@ void flush_output(void) {
   }
 }
 
-/* A key with its value. Without values, their lines remain empty. */
+/* Validates a KeyValue, and prints it if "printed" is set. An omitted value leaves an empty line. */
 bool print_pair(struct bytes pair, bool printed) {
   struct bytes key = {0}, value = {0};
   struct field field;
@@ -60,7 +61,7 @@ static struct {
   uint64_t second, third;
 } numbers;
 
-/* The pairs are in the second field, and in the third of a deletion, whose second is their number. */
+/* The KeyValues are in field 2, or in field 3 of a deletion, whose field 2 is the count. */
 static bool pairs(struct bytes answer, bool printed) {
   uint64_t place = line.command == DEL ? 3 : 2;
   struct field field;
@@ -80,7 +81,7 @@ static bool pairs(struct bytes answer, bool printed) {
   return true;
 }
 
-/* Of users or roles. */
+/* Validates or prints a list of users or roles. */
 static bool names(struct bytes answer, bool printed) {
   struct field field;
   while (answer.length > 0) {

@@ -1,9 +1,10 @@
+/* A minimal protobuf encoder and decoder. */
 #include "quick.h"
 
 #include <stdlib.h>
 #include <string.h>
 
-/* gRPC's prefix: not compressed, and four bytes for the length. */
+/* gRPC's message prefix: a compression flag and four bytes for the length. */
 enum { PREFIX_BYTES = 5 };
 enum { VARINT_BYTES_MAX = 10 };
 

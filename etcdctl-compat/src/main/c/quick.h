@@ -1,7 +1,10 @@
 /*
- * The beginning of an etcdctl command, without Java, which takes longer to start than most commands take. This program sends
- * the first requests, prints plain successes, and holds locks that were free. All else is handed over to the Java program, so
- * that messages have one place. docs/decisions/0009-etcdctl.md has more.
+ * Runs the first part of an etcdctl command in C, because Java takes longer to start than most commands take. This
+ * program sends the first requests, prints simple successful results, and holds locks that were free. For everything
+ * else it execs the Java program ("hands over"), so that error messages exist only once. It passes its progress in an
+ * environment variable (the "notes"), and the server's bytes in a memfd (the "record").
+ *
+ * Start at main.c. There is one thread, and a SIGALRM handler for timeouts. See docs/decisions/0009-etcdctl.md.
  */
 #ifndef QUICK_H
 #define QUICK_H
@@ -15,7 +18,7 @@ struct bytes {
   size_t length;
 };
 
-/* Commands that differ in their flags, their request or their output. The words of NAMES are the fields of its request. */
+/* One bit for each kind of command. NAMES stands for commands whose arguments are the request's fields, in order. */
 enum command {
   GET = 1 << 0, PUT = 1 << 1, DEL = 1 << 2, GRANT = 1 << 3, HEALTH = 1 << 4, WATCH = 1 << 5, LOCK = 1 << 6, ELECT = 1 << 7,
   TXN = 1 << 8, NAMES = 1 << 9, USER_GET = 1 << 10, USER_ADD = 1 << 11, PASSWD = 1 << 12, PERMIT = 1 << 13,
@@ -23,13 +26,13 @@ enum command {
   NAME_LIST = 1 << 20, ANY = (1 << 21) - 1
 };
 
-/* Further words are only in line.texts. */
+/* Further arguments are only in line.texts. */
 enum { WORDS_MAX = 4 };
 
-/* The command line with the environment, once every flag in it is known. */
+/* The parsed command line and environment variables. */
 struct line {
   int command;
-  const char *method; /* of the first request */
+  const char *method; /* the gRPC method of the first request */
   struct bytes words[WORDS_MAX];
   char **texts;       /* all words, followed by NULL */
   int count, count_before_dashes; /* the latter is -1 without "--" */
@@ -47,33 +50,33 @@ struct bytes text_bytes(const char *text);
 int64_t number(struct bytes text, int radix);
 bool is_plain_output(void);
 
-/* handover.c: Java takes the place of this process. Handover.java has the meaning of the notes. */
+/* handover.c: replaces this process with Java. Handover.java explains the notes. */
 void prepare_handover(char **command);
 void catch_alarm(void);
 void out_of_time(int signal);          /* handles the timer, except while a lock is held */
 void set_timer(int64_t millis);        /* 0 stops it */
-void note(const char *text);           /* both stop the timer */
-void note_for_now(const char *text);   /* until the next note of either kind */
-void note_call(const char *method);    /* Java takes its outcome from the record, and does not send it again */
-void record_up_to(size_t bytes);       /* of what the server sends from now on */
+void note(const char *text);           /* appends a note; stops the timer */
+void note_for_now(const char *text);   /* the same, but the next note replaces it */
+void note_call(const char *method);    /* makes Java read this call's response from the record */
+void record_up_to(size_t bytes);       /* limits how much more is recorded */
 void record(const void *from, size_t length);
 void hold_signals(void);
 _Noreturn void hand_over(void);
 void *allocate(size_t length);
 
-/* proto.c: one request is written at a time. */
+/* proto.c: encodes one protobuf request at a time, and decodes responses. */
 void begin_request(void);
 void put_number(int field, int64_t value);        /* omits 0 */
 void put_any_number(int field, int64_t value);
 void put_bytes(int field, struct bytes value);    /* omits an empty value */
 void put_any_bytes(int field, struct bytes value);
-size_t open_field(int field);                     /* for a message within the message */
+size_t open_field(int field);                     /* begins a nested message */
 void close_field(size_t opened);
 struct bytes end_request(void);
 struct field {
   uint64_t number;
-  uint64_t value;       /* of a number */
-  struct bytes content; /* of all else */
+  uint64_t value;       /* the value of a varint field */
+  struct bytes content; /* the bytes of any other field */
 };
 bool take_field(struct bytes *from, struct field *field);
 struct field find_field(struct bytes message, uint64_t number); /* the last one; all zero if there is none */
@@ -81,7 +84,7 @@ struct field find_field(struct bytes message, uint64_t number); /* the last one;
 /* request.c, txn.c */
 struct bytes request(void);
 struct bytes login_request(void); /* empty without --user */
-void put_prefix(int field, struct bytes prefix); /* and the end of the range in the next field */
+void put_prefix(int field, struct bytes prefix); /* also puts range_end into the next field */
 void put_txn(void);
 
 /* print.c */
@@ -104,7 +107,7 @@ int start_command(struct bytes key, uint64_t revision); /* returns the process I
 void put_watch(void);
 void watch(struct bytes request);
 
-/* channel.c: a connection, with TLS if need be. All functions wait; the timer in handover.c ends that. */
+/* channel.c: the TCP or TLS connection. Its functions block; the timer in handover.c provides timeouts. */
 const char *next_endpoint(const char *endpoint); /* NULL after the last in the list */
 bool channel_select(const char *endpoint);       /* false if only Java can use it */
 bool channel_connect(void);

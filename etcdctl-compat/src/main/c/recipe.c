@@ -1,4 +1,4 @@
-/* lock and elect: takes a place in the line of candidates, with the requests of Candidacy.java. Java waits for others. */
+/* lock and elect: creates the candidate's key with the requests of Candidacy.java. If it must wait, Java takes over. */
 #include "quick.h"
 
 #include <stdio.h>
@@ -8,7 +8,7 @@
 enum { ELECT_SECONDS = 60 };
 enum { TARGET_CREATE = 1, SORT_ASCEND = 1, SORT_BY_CREATE = 2 };
 
-/* NAME/ followed by the suffix. */
+/* Returns NAME/ followed by the suffix. */
 static struct bytes below_name(const char *suffix) {
   size_t length = line.words[0].length + 1 + strlen(suffix);
   char *key = allocate(length + 1);
@@ -40,7 +40,7 @@ void put_recipe(void) {
   }
 }
 
-/* If the key is absent, puts it and reads the oldest one; else reads the key. */
+/* Builds a transaction that puts the key and reads the oldest one, or only reads the key if it exists. */
 static struct bytes candidacy(struct bytes key, int64_t lease) {
   begin_request();
   size_t outer = open_field(1);
@@ -71,7 +71,7 @@ static struct bytes candidacy(struct bytes key, int64_t lease) {
   return end_request();
 }
 
-/* The first answer is a lease, or for an observer the leader. As in Go, signals end the process until then. */
+/* The first response is a lease, or the leader for --listen. As in Go, signals kill the process until it arrives. */
 void stand_in_line(struct bytes first_answer) {
   note_call(line.method);
   hold_signals();

@@ -1,4 +1,4 @@
-/* The first request of each command. It has to be the one that Java would send, and Java must accept the command line. */
+/* Builds each command's first request. It must equal Java's request, for a command line that Java accepts. */
 #include "quick.h"
 
 #include <string.h>
@@ -12,10 +12,10 @@ static void require(bool condition) {
 
 /* ---- keys ---- */
 
-/* A range without an end has a zero there, and one without a beginning has a zero for its key. */
+/* A NUL byte: the lowest key, or as range_end no upper bound. */
 static const struct bytes ZERO = {(const unsigned char *)"", 1};
 
-/* The prefix with its last byte raised by one; bytes that cannot be raised are dropped before. */
+/* Returns a prefix's range_end: drops trailing 0xff bytes, and increments the last byte. */
 static struct bytes after_prefix(struct bytes prefix) {
   while (prefix.length > 0 && prefix.at[prefix.length - 1] == 0xff) {
     prefix.length--;
@@ -34,7 +34,7 @@ void put_prefix(int field, struct bytes prefix) {
   put_bytes(field + 1, after_prefix(prefix));
 }
 
-/* From the words that begin at this one, into this field and the next. */
+/* Puts key and range_end, from the arguments that begin at "word", into this field and the next. */
 static void put_range(int field, int word) {
   int count = line.count - word;
   require(count == 1 ? !(line.prefix && line.from_key) : count == 2 && !line.prefix && !line.from_key);
@@ -70,7 +70,7 @@ static void put_put(void) {
 
 /* ---- users and roles ---- */
 
-/* Java sends other bytes than it got, unless they are valid UTF-8. */
+/* Accepts only printable ASCII, because Java would replace invalid UTF-8. */
 static void put_text(int field, struct bytes text) {
   for (size_t i = 0; i < text.length; i++) {
     require(text.at[i] >= ' ' && text.at[i] <= '~');
@@ -78,7 +78,7 @@ static void put_text(int field, struct bytes text) {
   put_bytes(field, text);
 }
 
-/* Returns what is before the first colon, and leaves what is after it; rest->at is NULL if there is none. */
+/* Returns the text before the first colon, and puts the remainder into *rest. Without a colon, rest->at is NULL. */
 static struct bytes split_at_colon(struct bytes whole, struct bytes *rest) {
   const unsigned char *colon = memchr(whole.at, ':', whole.length);
   size_t length = colon == NULL ? whole.length : (size_t)(colon - whole.at);

@@ -41,7 +41,7 @@ static char **callers_environment(void) {
   return variables;
 }
 
-/* Unlike the C library, Go has no default for PATH and refuses programs in its relative directories. */
+/* Whether PATH is set and has only absolute directories. Otherwise Go's lookup differs from the C library's. */
 static bool is_absolute(const char *path) {
   while (path != NULL && *path == '/') {
     if ((path = strchr(path, ':')) == NULL) {
@@ -79,7 +79,7 @@ int start_command(struct bytes key, uint64_t revision) {
   char *key_text = memcpy(allocate(key.length + 1), key.at, key.length), revision_text[24], **words = line.texts + 1;
   key_text[key.length] = 0;
   snprintf(revision_text, sizeof revision_text, "%llu", (unsigned long long)revision);
-  environ = callers_environment(); /* hand_over has its own copy of the launcher's */
+  environ = callers_environment(); /* hand_over keeps the launcher's environment */
   pid_t child;
   if ((strchr(words[0], '/') == NULL && !is_absolute(getenv("PATH"))) || setenv("ETCD_LOCK_KEY", key_text, false) != 0 ||
       setenv("ETCD_LOCK_REV", revision_text, false) != 0 || !spawn(&child, words)) {

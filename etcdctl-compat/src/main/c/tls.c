@@ -1,10 +1,11 @@
+/* The TLS client, which uses OpenSSL. */
 #include "quick.h"
 
 #include <dlfcn.h>
 #include <limits.h>
 #include <string.h>
 
-/* OpenSSL's functions and numbers, declared here so that a build needs no headers, and a start without TLS no library. */
+/* OpenSSL's functions and constants. It is loaded with dlopen, so a build needs no headers and plain TCP no library. */
 typedef struct ssl_ctx_st SSL_CTX;
 typedef struct ssl_st SSL;
 static SSL_CTX *(*SSL_CTX_new)(const void *method);
@@ -35,7 +36,7 @@ static void (*SSL_free)(SSL *ssl);
 enum { SSL_FILETYPE_PEM = 1, SSL_VERIFY_NONE = 0, SSL_VERIFY_PEER = 1 };
 enum { SSL_CTRL_SET_TLSEXT_HOSTNAME = 55, SSL_CTRL_SET_MIN_PROTO_VERSION = 123, TLS1_2_VERSION = 0x303 };
 enum { X509_CHECK_FLAG_NO_PARTIAL_WILDCARDS = 0x4, X509_CHECK_FLAG_NEVER_CHECK_SUBJECT = 0x20 };
-/* No key below 112 bits of security. Java takes some that are shorter, and gets those. */
+/* Requires 112 bits of security. Weaker keys are left to Java, which accepts some of them. */
 enum { SECURITY_LEVEL = 2 };
 
 static SSL *ssl;
@@ -65,7 +66,7 @@ static bool load(void) {
   return true;
 }
 
-/* Nobody is asked for one: Java says what it thinks of such a key. */
+/* Never prompts for a passphrase. Java reports an encrypted key. */
 static int no_password(char *to, int length, int writing, void *data) {
   (void)to, (void)length, (void)writing, (void)data;
   return -1;
@@ -88,7 +89,7 @@ static SSL_CTX *context(void) {
   return fit ? made : NULL;
 }
 
-/* The server's certificate has to be for this host or address, and to say so in its list of alternative names. */
+/* Requires this host or address among the subject alternative names of the server's certificate. */
 static bool expect(const char *host) {
   void *parameters = SSL_get0_param(ssl);
   X509_VERIFY_PARAM_set_hostflags(parameters, X509_CHECK_FLAG_NO_PARTIAL_WILDCARDS | X509_CHECK_FLAG_NEVER_CHECK_SUBJECT);
@@ -97,7 +98,7 @@ static bool expect(const char *host) {
           SSL_ctrl(ssl, SSL_CTRL_SET_TLSEXT_HOSTNAME, 0, (void *)(uintptr_t)host) == 1);
 }
 
-/* Without --cacert, the authorities are those that Java trusts. */
+/* Without --cacert, Java's trust store applies, so only Java can connect. */
 bool tls_is_configured(void) {
   return (line.cert == NULL) == (line.key == NULL) && (line.cacert != NULL || line.unverified);
 }

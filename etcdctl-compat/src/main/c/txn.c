@@ -1,9 +1,9 @@
-/* txn: only lines of ASCII without escapes and flags. Java reads all others. */
+/* txn: parses ASCII lines without escapes and flags, and leaves all others to Java. */
 #include "quick.h"
 
 #include <string.h>
 
-/* What is left of the current line. */
+/* The unread part of the current line. */
 static struct bytes rest;
 
 static bool skip(const char *text) {
@@ -21,7 +21,7 @@ static void expect(const char *text) {
   }
 }
 
-/* Returns which of the texts comes next. */
+/* Consumes one of the texts, and returns its index. */
 static int one_of(const char *const *texts) {
   for (int i = 0; texts[i] != NULL; i++) {
     if (skip(texts[i])) {
@@ -31,7 +31,7 @@ static int one_of(const char *const *texts) {
   hand_over();
 }
 
-/* Up to the end of the line or one of the characters. */
+/* Consumes text up to one of the characters or the end of the line. */
 static struct bytes take_until(const char *ends) {
   struct bytes taken = {rest.at, 0};
   for (; rest.length > 0 && strchr(ends, *rest.at) == NULL; rest.at++, rest.length--) {
@@ -47,7 +47,7 @@ static struct bytes take_quoted(void) {
   return text;
 }
 
-/* With the blank before it. */
+/* Consumes a blank and the following word. */
 static struct bytes take_word(void) {
   expect(" ");
   struct bytes word = rest.length > 0 && *rest.at == '"' ? take_quoted() : take_until(" \"'");

@@ -1,9 +1,9 @@
-/* watch: prints events until anything else happens. Java then continues at the next revision. */
+/* watch: prints events until an error or a special response arrives. Java then continues at the next revision. */
 #include "quick.h"
 
 #include <stdio.h>
 
-/* WatchResponse, Event and KeyValue. */
+/* Field numbers of WatchResponse, Event and KeyValue. */
 enum { HEADER = 1, CREATED = 3, CANCELED = 4, EVENTS = 11, HEADER_REVISION = 3 };
 enum { TYPE = 1, PAIR = 2, PREVIOUS_PAIR = 3, MOD_REVISION = 3 };
 

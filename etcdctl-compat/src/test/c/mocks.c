@@ -76,7 +76,7 @@ static size_t frame_length(const unsigned char *head) {
 
 /* The requests that were sent, in the form of the notes for Java. */
 static char calls[256];
-/* How much of that ends with the last request that must not be sent again. */
+/* The length of "calls" up to the last request that must not be repeated. */
 static size_t calls_to_note;
 
 /* Checks the frames that the program has sent. Returns whether they include a request. */
@@ -237,7 +237,7 @@ int mock_clock_gettime(clockid_t clock, struct timespec *time) {
   return 0;
 }
 
-/* For calls that need no effect. To dlopen, zero means that OpenSSL is missing: TLS records are not our code. */
+/* Replaces calls that need no effect. For dlopen, zero means that OpenSSL is missing, so TLS is not fuzzed. */
 long mock_zero(void) {
   return 0;
 }

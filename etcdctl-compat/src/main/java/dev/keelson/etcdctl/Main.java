@@ -14,7 +14,7 @@ public final class Main {
   public static void main(String[] arguments) {
     var terminal = Terminal.ofThisProcess();
     var code = terminal.run(() -> run(Started.arguments(arguments), terminal));
-    // exit() would wake a logger first, which takes 3 ms, and wait for the shutdown hook of lock and elect.
+    // exit() would initialize a logger first, which takes 3 ms, and wait for the shutdown hook of lock and elect.
     Runtime.getRuntime().halt(code);
   }
 

@@ -5,8 +5,8 @@ import dev.keelson.etcdctl.v2.V2Program;
 import java.util.List;
 
 /**
- * Runs several command lines in one process, each given as a single argument, to record the classes for Java's startup
- * cache. Those of the v2 API start with {@code ETCDCTL_API=2}.
+ * Runs several command lines in one process, each given as a single argument, to record the classes for the AOT cache.
+ * Commands of the v2 API start with {@code ETCDCTL_API=2}.
  */
 public final class Training {
   private static final String V2 = "ETCDCTL_API=2 ";

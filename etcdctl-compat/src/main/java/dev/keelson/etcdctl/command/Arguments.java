@@ -9,13 +9,17 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The parsed command line: the value of each flag, set or default, and the other arguments. {@code dashes} is how many
- * of them came before {@code --}.
+ * A parsed command line.
+ *
+ * @param values the value of each flag, given or default
+ * @param said the names of the flags that were given
+ * @param words the positional arguments
+ * @param dashes the number of positional arguments before {@code --}
  */
 public record Arguments(Map<String, List<String>> values, Set<String> said, List<String> words, int dashes) {
   static final int NO_DASHES = -1;
 
-  /** The words before {@code --}, or all where it was not said. */
+  /** The words before {@code --}, or all words if there is no {@code --}. */
   public List<String> before() {
     return dashes == NO_DASHES ? words : words.subList(0, dashes);
   }
@@ -25,7 +29,7 @@ public record Arguments(Map<String, List<String>> values, Set<String> said, List
     return dashes == NO_DASHES ? List.of() : words.subList(dashes, words.size());
   }
 
-  /** Whether {@code --} was said. */
+  /** Whether {@code --} was given. */
   public boolean hasDashes() {
     return dashes != NO_DASHES;
   }
@@ -62,7 +66,7 @@ public record Arguments(Map<String, List<String>> values, Set<String> said, List
     T value() throws GoSyntaxException;
   }
 
-  /** Values are looked at when the command line is read, so none of them can be wrong here. */
+  /** Values were validated during parsing, so this cannot fail. */
   private static <T> T checked(Reading<T> reading) {
     try {
       return reading.value();

@@ -5,7 +5,6 @@ import java.util.List;
 /** A command: its name, flags, help and action. {@code T} is the type of the action's parameter. */
 public record Command<T>(
     String path, String takes, String summary, List<Flag> flags, List<String> examples, Action<T> action) {
-  /** What a command does. */
   public interface Action<T> {
     void run(T invocation) throws Exception;
   }

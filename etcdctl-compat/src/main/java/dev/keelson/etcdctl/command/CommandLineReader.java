@@ -26,7 +26,7 @@ public final class CommandLineReader {
     return new Reading(line).read();
   }
 
-  /** One line on its way. */
+  /** The state of parsing one command line. */
   private final class Reading {
     private final List<String> line;
     private final Map<String, List<String>> values = new HashMap<>();
@@ -77,7 +77,7 @@ public final class CommandLineReader {
       throw new UsageException("unknown flag: --" + name);
     }
 
-    /** Several may stand together; the first that takes a value has the rest for it. */
+    /** Parses combined shorthand flags. The first one that needs a value takes the remaining letters. */
     private void letters(String letters) throws UsageException {
       var flag = flag(letters);
       if (letters.length() > 2 && letters.charAt(1) == '=') {
@@ -101,7 +101,7 @@ public final class CommandLineReader {
       throw new UsageException("unknown shorthand flag: '" + letters.charAt(0) + "' in -" + letters);
     }
 
-    /** The value of a flag that stands without one: the next word, if it takes any. */
+    /** Returns the value of a flag without {@code =}: the next word, or "true" for a boolean flag. */
     private String value(Flag flag, String written) throws UsageException {
       if (!flag.takesValue()) {
         return "true";
@@ -125,12 +125,12 @@ public final class CommandLineReader {
     }
   }
 
-  /** Only flags of several texts are lists: commas and repetition mean the same. */
+  /** Splits the value of a list flag at commas. */
   private static List<String> list(String text) {
     return text.isEmpty() ? List.of() : List.of(text.split(",", -1));
   }
 
-  /** The text of the value, once it is known to be one. */
+  /** Validates a value, and returns it in canonical form. */
   private static String checked(Flag flag, String text) throws UsageException {
     try {
       return switch (flag.kind()) {

@@ -11,8 +11,8 @@ import java.util.function.Function;
  */
 public record CommandPath(List<String> names, List<String> rest) {
   /**
-   * Takes words as long as they name a command; {@code complete} returns the full form of the last word if there is
-   * one.
+   * Takes words as long as they name a command; {@code complete} returns the full form of the last word, or empty if
+   * the words name no command.
    */
   public static CommandPath find(
       List<String> arguments, List<Flag> global, Function<List<String>, Optional<String>> complete) {

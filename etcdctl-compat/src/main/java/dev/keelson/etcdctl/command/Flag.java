@@ -5,7 +5,7 @@ public record Flag(String name, char letter, Kind kind, String initial, String h
   /** The flag has no one-letter form. */
   static final char NO_LETTER = 0;
 
-  /** What a value has to be. */
+  /** The type of a flag's value. */
   public enum Kind {
     TRUTH,
     TEXT,
@@ -51,7 +51,7 @@ public record Flag(String name, char letter, Kind kind, String initial, String h
     return kind != Kind.TRUTH;
   }
 
-  /** As messages call it. */
+  /** Returns the flag's name for error messages. */
   public String title() {
     return hasLetter() ? "-" + letter + ", --" + name : "--" + name;
   }

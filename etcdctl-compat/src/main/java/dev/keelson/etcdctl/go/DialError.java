@@ -8,7 +8,7 @@ import java.net.UnknownHostException;
 import java.nio.file.Path;
 import java.util.Locale;
 
-/** The messages of Go's {@code net.Dial} for Java's exceptions. */
+/** Translates Java's connection exceptions into the messages of Go's {@code net.Dial}. */
 public final class DialError {
   private DialError() {}
 
@@ -23,7 +23,7 @@ public final class DialError {
     };
   }
 
-  /** The same for a unix socket. */
+  /** Returns the message for a Unix socket. */
   public static String text(Path file, IOException failure) {
     return "dial unix " + file + ": " + (failure instanceof SocketTimeoutException
         ? "i/o timeout"

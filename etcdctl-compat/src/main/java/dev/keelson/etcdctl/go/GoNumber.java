@@ -8,7 +8,7 @@ import java.math.BigInteger;
 public final class GoNumber {
   private GoNumber() {}
 
-  /** {@code strconv.ParseInt(text, radix, 64)}; radix 0 takes it from a prefix. */
+  /** {@code strconv.ParseInt(text, radix, 64)}; with radix 0, a prefix such as 0x selects the radix. */
   public static long parseInt(String text, int radix) throws GoSyntaxException {
     return parse(text, radix, "ParseInt", BigInteger.valueOf(Long.MIN_VALUE), BigInteger.valueOf(Long.MAX_VALUE));
   }

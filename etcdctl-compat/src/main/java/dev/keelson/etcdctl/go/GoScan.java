@@ -1,6 +1,9 @@
 package dev.keelson.etcdctl.go;
 
-/** Parses a text from left to right, like a format of Go's {@code Sscanf}; it stops at the first mismatch. */
+/**
+ * Parses a text from left to right, like a format of Go's {@code Sscanf}, until the first mismatch. Only the main
+ * thread uses it.
+ */
 public final class GoScan {
   private final String text;
   private int at;
@@ -14,7 +17,7 @@ public final class GoScan {
     return failed;
   }
 
-  /** A quoted string, blanks before it left out; empty when there is none. */
+  /** Skips blanks and reads a quoted string. Returns an empty string on a mismatch. */
   public String quoted() {
     skipBlanks();
     var end = failed || at >= text.length() ? -1 : GoUnquote.end(text, at);

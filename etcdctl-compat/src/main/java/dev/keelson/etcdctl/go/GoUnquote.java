@@ -9,7 +9,7 @@ import java.util.Optional;
 public final class GoUnquote {
   private GoUnquote() {}
 
-  /** Where the literal that begins at a position ends; -1 when none begins there, or it has no end. */
+  /** Returns the index after the literal that starts at {@code from}, or -1 if there is no complete literal. */
   static int end(String text, int from) {
     var quote = text.charAt(from);
     if (quote == '`') {
@@ -28,7 +28,7 @@ public final class GoUnquote {
     return -1;
   }
 
-  /** Nothing when it is no literal. */
+  /** Returns the literal's value, or empty if it is malformed. */
   public static Optional<String> unquote(String literal) {
     if (literal.length() < 2 || end(literal, 0) != literal.length()) {
       return Optional.empty();
@@ -58,7 +58,7 @@ public final class GoUnquote {
     return Optional.of(Octets.text(octets.toByteArray()));
   }
 
-  /** How many characters after the backslash it takes; 0 when there is no such escape. */
+  /** Decodes an escape, and returns its length after the backslash, or 0 if it is invalid. */
   private static int escape(ByteArrayOutputStream octets, String text, int at) {
     var letter = text.charAt(at);
     var plain = "abfnrtv\\\"".indexOf(letter);

@@ -7,7 +7,7 @@ import dev.keelson.base.GoSyntaxException;
 public record GoUrl(String scheme, String authority, String path) {
   private static final String NUMBERS = "0123456789";
 
-  /** Reads a URL; fails with the words of Go's {@code url.Parse}. */
+  /** Reads a URL; fails with the messages of Go's {@code url.Parse}. */
   public static GoUrl parse(String text) throws GoSyntaxException {
     var colon = text.indexOf(':');
     var slash = text.indexOf('/');

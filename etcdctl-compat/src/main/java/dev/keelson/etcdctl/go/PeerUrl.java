@@ -9,7 +9,7 @@ public final class PeerUrl {
 
   private PeerUrl() {}
 
-  /** The URL without blanks around it. */
+  /** Validates the URL, and returns it without surrounding blanks. */
   public static String checked(String text) throws GoSyntaxException {
     var stripped = text.strip();
     var url = GoUrl.parse(stripped);

@@ -1,7 +1,7 @@
 /**
  * Go's formats and error messages, because etcdctl's users and their scripts know them.
  *
- * <p>Enter anywhere: pure functions, no state. Must not know: commands, the network.
+ * <p>The classes are independent of each other, and have no shared state. Must not know: commands, the network.
  */
 @NullMarked
 package dev.keelson.etcdctl.go;

@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** A running gRPC call. */
+/** A running gRPC call. One thread may send while another receives. */
 public final class Call<Q extends MessageLite, A extends MessageLite> implements AutoCloseable {
   /** gRPC over HTTP/2: a timeout has eight digits at most. */
   private static final long TIMEOUT_MICROS_MAX = 99_999_999;
@@ -29,7 +29,7 @@ public final class Call<Q extends MessageLite, A extends MessageLite> implements
   }
 
   /**
-   * The deadline, if there is one, is sent to the server.
+   * Starts a call, and sends its deadline, if any, to the server.
    *
    * @param unavailable runs when the call fails because its server is unavailable
    */
@@ -60,7 +60,7 @@ public final class Call<Q extends MessageLite, A extends MessageLite> implements
     }
   }
 
-  /** The outcome of a request that has already been sent. */
+  /** Returns the response to a request that has already been sent. */
   public static <Q extends MessageLite, A extends MessageLite> A sent(
       Rpc<Q, A> rpc, Exchange exchange, Deadline deadline) throws RpcException, InterruptedException {
     try (var call = new Call<>(rpc, exchange, () -> {})) {
@@ -84,7 +84,7 @@ public final class Call<Q extends MessageLite, A extends MessageLite> implements
     exchange.send(rpc.framed(message), last, deadline);
   }
 
-  /** The next message; nothing when the server has ended the call and all is well. */
+  /** Returns the next message, or null if the call has ended with status OK. */
   public @Nullable A receive(Deadline deadline) throws RpcException, InterruptedException {
     try {
       return nextMessage(deadline);
@@ -112,7 +112,7 @@ public final class Call<Q extends MessageLite, A extends MessageLite> implements
     }
   }
 
-  /** No switch, because Java would make a class for it at every start, which takes 3 ms. */
+  /** Avoids a pattern switch, for which Java would generate a class at every start, which takes 3 ms. */
   private boolean hasEnded(Arrival arrival) throws RpcException {
     if (arrival instanceof Arrival.Fields(var fields, var last)) {
       var status = Trailers.status(fields).or(() -> last ? Trailers.foreign(fields) : Optional.empty());
@@ -144,7 +144,7 @@ public final class Call<Q extends MessageLite, A extends MessageLite> implements
     }
   }
 
-  /** Gives the call up, unless it has ended. */
+  /** Cancels the call, unless it has ended. */
   @Override
   public void close() {
     exchange.cancel();

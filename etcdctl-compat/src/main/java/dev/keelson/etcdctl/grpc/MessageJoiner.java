@@ -3,7 +3,7 @@ package dev.keelson.etcdctl.grpc;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
-/** Reassembles messages: a byte for compression, four for the length, the message. */
+/** Reassembles length-prefixed gRPC messages from DATA frames. Only the call's receiving thread uses it. */
 final class MessageJoiner {
   private static final int PREFIX_BYTES = 5;
 
@@ -16,7 +16,7 @@ final class MessageJoiner {
     this.bytesMax = bytesMax;
   }
 
-  /** The previous piece has to be used up: {@link #next()} returned nothing. */
+  /** Adds the next piece. Call it only after {@link #next()} has returned null. */
   void add(ByteBuffer newPiece) {
     piece = newPiece;
   }

@@ -18,7 +18,7 @@ public record Metadata(String scheme, String authority, List<HeaderField> extra)
     return new Metadata(scheme, authority, more);
   }
 
-  /** gRPC over HTTP/2, "Requests". */
+  /** Returns the request headers (gRPC over HTTP/2, "Requests"). */
   List<HeaderField> request(String path, String timeout) {
     var fields = new ArrayList<HeaderField>();
     fields.add(new HeaderField(":method", "POST"));

@@ -12,12 +12,12 @@ public record Rpc<Q extends MessageLite, A extends MessageLite>(String path, Par
     this(path, answers, MessageLimits.NONE);
   }
 
-  /** The same, as a client with these limits calls it. */
+  /** Returns a copy with these limits. */
   public Rpc<Q, A> within(MessageLimits others) {
     return new Rpc<>(path, answers, others);
   }
 
-  /** gRPC over HTTP/2, "Length-Prefixed-Message": not compressed, so many bytes, these. */
+  /** Encodes an uncompressed "Length-Prefixed-Message" (gRPC over HTTP/2). */
   byte[] framed(Q message) {
     var bytes = ByteBuffer.allocate(PREFIX_BYTES + message.getSerializedSize());
     bytes.put((byte) 0).putInt(message.getSerializedSize()).put(message.toByteArray());

@@ -31,7 +31,7 @@ public final class RpcException extends Exception {
     return status.code();
   }
 
-  /** Whether it is certain that the server never looked at the call, so that it may be made again. */
+  /** Whether the server has certainly not processed the call, so that a retry is safe. */
   public boolean isUnprocessed() {
     return unprocessed;
   }

@@ -8,7 +8,7 @@ public record Status(StatusCode code, String text) {
     return code == StatusCode.OK;
   }
 
-  /** As Go prints the error of a status. */
+  /** Formats the status as grpc-go does. */
   @Override
   public String toString() {
     return "rpc error: code = " + code.goName() + " desc = " + text;

@@ -11,13 +11,13 @@ import java.util.Optional;
 final class Trailers {
   private Trailers() {}
 
-  /** The status, where the fields have one. */
+  /** Returns the gRPC status in the fields, if any. */
   static Optional<Status> status(List<HeaderField> fields) {
     return value(fields, "grpc-status")
         .map(number -> new Status(StatusCode.of(number), unescape(value(fields, "grpc-message").orElse(""))));
   }
 
-  /** An answer that is not gRPC's: a proxy, or some other server on this port. */
+  /** Returns an error status if the response is not gRPC, for example from a proxy. */
   static Optional<Status> foreign(List<HeaderField> fields) {
     var status = value(fields, ":status").orElse("");
     var type = value(fields, "content-type").orElse("");
@@ -52,7 +52,7 @@ final class Trailers {
     return fields.stream().filter(field -> field.name().equals(name)).map(HeaderField::value).findFirst();
   }
 
-  /** Percent signs and all that is not printable ASCII come as %XX, the octets of UTF-8. */
+  /** Decodes percent-encoded UTF-8. */
   private static String unescape(String text) {
     if (text.indexOf('%') < 0) {
       return text;

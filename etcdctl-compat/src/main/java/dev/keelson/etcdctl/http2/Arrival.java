@@ -8,12 +8,12 @@ public sealed interface Arrival {
   /** Header fields or trailers; {@code last} when nothing follows. */
   record Fields(List<HeaderField> fields, boolean last) implements Arrival {}
 
-  /** A piece of the body; {@code cost} is what it takes from the window. */
+  /** A piece of the body; {@code cost} is its size for flow control. */
   record Data(ByteBuffer bytes, int cost, boolean last) implements Arrival {}
 
-  /** The peer gave the stream up. */
+  /** The server has reset the stream. */
   record Reset(ErrorCode code) implements Arrival {}
 
-  /** There is no connection any more; {@code unprocessed} when the peer said it never looked at this stream. */
+  /** The connection is lost; {@code unprocessed} if the server has certainly not processed this stream. */
   record Lost(String reason, boolean unprocessed) implements Arrival {}
 }

@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/** A connection to an HTTP/2 server, with prior knowledge or negotiated by TLS. */
+/** A connection to an HTTP/2 server, with prior knowledge or negotiated by TLS. Thread-safe. */
 public final class Connection implements Closeable {
   private final Closeable socket;
   private final SharedFrameWriter writer;
@@ -28,8 +28,8 @@ public final class Connection implements Closeable {
   }
 
   /**
-   * Takes over the socket, says hello, and begins to read once the peer has said hello as well: one that speaks
-   * something else, or refuses our certificate, shows only now. The socket's timeout applies only until then.
+   * Takes over the socket, exchanges prefaces, and starts the reader thread. The server's preface is the first sign
+   * that it speaks HTTP/2 and accepts our certificate. The socket's timeout applies only until that arrives.
    */
   public static Connection over(Socket socket) throws IOException {
     var connection = new Connection(socket, socket.getOutputStream());
@@ -42,9 +42,9 @@ public final class Connection implements Closeable {
   }
 
   /**
-   * The first exchanges of a connection that another program had and that has ended since.
+   * Reconstructs the first exchanges of a closed connection of {@code etcdctl-quick}.
    *
-   * @param received all that came from the server
+   * @param received the recorded bytes from the server
    */
   public static List<Exchange> replay(InputStream received, int count) throws IOException {
     var connection = new Connection(() -> {}, OutputStream.nullOutputStream());
@@ -81,10 +81,7 @@ public final class Connection implements Closeable {
     return pings.ask(deadline);
   }
 
-  /**
-   * True for the first caller, which then must send the regular pings. Servers close connections that send pings too
-   * often.
-   */
+  /** Returns true only to the first caller, which must then send the pings. Servers reject too frequent pings. */
   public boolean takeKeepAlive() {
     return !keptAlive.getAndSet(true);
   }
@@ -104,7 +101,7 @@ public final class Connection implements Closeable {
     try {
       socket.close();
     } catch (IOException alreadyGone) {
-      // Nothing is left to do for it.
+      // The connection is unusable either way.
       return;
     }
   }

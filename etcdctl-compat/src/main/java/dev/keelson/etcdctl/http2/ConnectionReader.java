@@ -5,7 +5,7 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 
-/** Reads frames until the connection ends, and passes their content on. Its thread owns all of its state. */
+/** Reads frames until the connection ends, and dispatches them. The thread "http2 reader" owns all fields. */
 final class ConnectionReader {
   private static final int SETTINGS_INITIAL_WINDOW_SIZE = 4;
   private static final int SETTING_BYTES = 6;

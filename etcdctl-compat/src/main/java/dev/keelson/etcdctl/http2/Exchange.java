@@ -65,7 +65,7 @@ public final class Exchange {
     }
   }
 
-  /** Ends it before its time; a stream that has ended stays as it is. */
+  /** Resets the stream, unless it has ended. */
   public void cancel() {
     if (table.mailbox(stream) == null) {
       return;

@@ -3,7 +3,7 @@ package dev.keelson.etcdctl.http2;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 
-/** One frame as read (RFC 9113 §4.1). The payload is this frame's own and is not changed. */
+/** One frame as read (RFC 9113 §4.1). The payload is never modified. */
 final class Frame {
   static final int DATA = 0;
   static final int HEADERS = 1;
@@ -54,12 +54,12 @@ final class Frame {
     return ByteBuffer.wrap(payload).asReadOnlyBuffer();
   }
 
-  /** The payload as it is: frames other than DATA and HEADERS have no padding to take off. */
+  /** Returns the raw payload, for frame types without padding. */
   byte[] whole() {
     return payload;
   }
 
-  /** What a DATA or HEADERS frame carries, without padding and priority. */
+  /** Returns the payload of a DATA or HEADERS frame without padding and priority. */
   byte[] content() throws Http2Exception {
     var from = 0;
     var padding = 0;

@@ -5,7 +5,7 @@ import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 
-/** Splits incoming bytes into frames. Owned by the connection's reader. */
+/** Splits incoming bytes into frames. Only the connection's reader thread uses it. */
 final class FrameReader {
   private static final int BUFFER_BYTES = 32 << 10;
 

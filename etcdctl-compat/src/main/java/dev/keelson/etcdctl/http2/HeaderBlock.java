@@ -3,7 +3,7 @@ package dev.keelson.etcdctl.http2;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
-/** Reads the integers and strings of a header block (HPACK, RFC 7541 §5). */
+/** Reads the integers and strings of a header block (HPACK, RFC 7541 §5) on the reader thread. */
 final class HeaderBlock {
   /** Four continuation bytes carry 28 bits: more than any length or position we accept. */
   private static final int SHIFT_MAX = 21;

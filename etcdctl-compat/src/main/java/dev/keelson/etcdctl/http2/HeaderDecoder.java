@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 
-/** The HPACK decoder: one per connection, which must see every header block in the order of arrival (RFC 7541). */
+/** The HPACK decoder of one connection (RFC 7541). The reader thread must pass it every header block in order. */
 final class HeaderDecoder {
   private final Deque<HeaderField> table = new ArrayDeque<>();
   private int tableBytes;
@@ -25,7 +25,7 @@ final class HeaderDecoder {
       } else if ((first & 0xe0) == 0x20) {
         resize(cursor.integer(5));
       } else {
-        fields.add(literal(cursor, 4)); // never indexed, or not this time
+        fields.add(literal(cursor, 4)); // a literal without indexing, or never indexed
       }
     }
     return List.copyOf(fields);

@@ -27,7 +27,7 @@ final class HeaderEncoder {
     block.writeBytes(bytes);
   }
 
-  /** With a prefix of seven bits whose eighth, the mark of Huffman's code, is not set (RFC 7541 §5.1, §5.2). */
+  /** Writes a string length with a 7-bit prefix and the Huffman flag cleared (RFC 7541 §5.1, §5.2). */
   private static void integer(ByteArrayOutputStream block, int value) {
     var mask = 0x7f;
     if (value < mask) {

@@ -71,7 +71,7 @@ final class Huffman {
     return text.toByteArray();
   }
 
-  /** -1 while the code is not complete. */
+  /** Returns the symbol, or -1 while the code is not complete. */
   private static int symbolOf(int code, int bits) throws Http2Exception {
     if (bits > CODE_BITS_MAX) {
       throw new Http2Exception(ErrorCode.COMPRESSION_ERROR, "invalid Huffman code");

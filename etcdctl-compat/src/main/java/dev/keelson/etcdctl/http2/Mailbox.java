@@ -6,7 +6,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** The queue from the connection's reader to the user of a stream. */
+/** The queue from the connection's reader to the user of a stream. Thread-safe. */
 final class Mailbox {
   private final BlockingQueue<Arrival> arrivals;
 
@@ -14,12 +14,12 @@ final class Mailbox {
     arrivals = new LinkedBlockingQueue<>(itemsMax);
   }
 
-  /** False when the peer sends more things than the window has bytes to explain. */
+  /** Returns false if the queue is full. */
   boolean put(Arrival arrival) {
     return arrivals.offer(arrival);
   }
 
-  /** Nothing when time has run out. An interrupt ends only waiting, and does not hide what has arrived. */
+  /** Returns the next item, or null after the deadline. An interrupted thread still gets items that are queued. */
   @Nullable Arrival take(Deadline deadline) throws InterruptedException {
     var arrived = arrivals.poll();
     return arrived != null ? arrived : arrivals.poll(deadline.nanosLeft(), TimeUnit.NANOSECONDS);

@@ -6,7 +6,7 @@ import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.TimeUnit;
 
-/** Sends pings to check the connection (RFC 9113 §6.7), one at a time. */
+/** Sends pings to check the connection (RFC 9113 §6.7), one at a time, from the thread "keep-alive". */
 final class Pings {
   private static final byte[] OURS = {'k', 'e', 'e', 'l', 's', 'o', 'n', '?'};
 
@@ -27,7 +27,7 @@ final class Pings {
     return answers.poll(deadline.nanosLeft(), TimeUnit.NANOSECONDS) != null;
   }
 
-  /** From the reader. */
+  /** The reader thread calls this for a ping's ACK. */
   void answered() {
     answers.offer(true);
   }

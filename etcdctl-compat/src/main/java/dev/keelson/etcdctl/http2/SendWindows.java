@@ -9,7 +9,7 @@ import java.util.concurrent.locks.ReentrantLock;
 
 /**
  * The flow control windows of the connection and of each stream (RFC 9113 §6.9). The reader increases them; senders
- * wait here until they are large enough.
+ * wait here until they are large enough. Thread-safe.
  */
 final class SendWindows {
   private final ReentrantLock windows = new ReentrantLock();
@@ -27,7 +27,7 @@ final class SendWindows {
     }
   }
 
-  /** Threads that wait for its window continue, and find the end of the stream in its mailbox. */
+  /** Removes the stream's window and wakes its sender, which finds the cause in the mailbox. */
   void close(int stream) {
     windows.lock();
     try {
@@ -38,10 +38,7 @@ final class SendWindows {
     }
   }
 
-  /**
-   * How much of {@code wanted} may be sent now. Waits for the flow control window; 0 when the stream has ended or after
-   * the deadline.
-   */
+  /** Waits for the window, and returns how many bytes may be sent: 0 if the stream has ended or on timeout. */
   int take(int stream, int wanted, Deadline deadline) throws InterruptedException {
     windows.lock();
     try {

@@ -7,7 +7,7 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.locks.ReentrantLock;
 
-/** Writes whole frames to the connection, for the users of streams and the reader. */
+/** Writes whole frames to the connection. Thread-safe. */
 final class SharedFrameWriter {
   private static final byte[] PREFACE = "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n".getBytes(StandardCharsets.US_ASCII);
   private static final int SETTINGS_ENABLE_PUSH = 2;
@@ -20,7 +20,7 @@ final class SharedFrameWriter {
     this.sink = sink;
   }
 
-  /** The client's part of the handshake: preface, settings, and the window of the connection (RFC 9113 §3.4). */
+  /** Sends the client's part of the handshake: preface, settings, and the window of the connection (RFC 9113 §3.4). */
   void preface() throws IOException {
     var bytes = new ByteArrayOutputStream();
     var settings = new DataOutputStream(bytes);
@@ -60,7 +60,7 @@ final class SharedFrameWriter {
     put(frame);
   }
 
-  /** A header block in as many frames as it takes; nothing may come between them (RFC 9113 §4.3). */
+  /** Writes a header block as consecutive frames, without others between them (RFC 9113 §4.3). */
   void headers(int stream, byte[] block, boolean end) throws IOException {
     var frames = new ByteArrayOutputStream(9 + block.length);
     var from = 0;

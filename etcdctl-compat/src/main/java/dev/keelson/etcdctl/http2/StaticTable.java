@@ -3,7 +3,7 @@ package dev.keelson.etcdctl.http2;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** RFC 7541 Appendix A. */
+/** HPACK's static table (RFC 7541 Appendix A). */
 final class StaticTable {
   static final int SIZE = 61;
 

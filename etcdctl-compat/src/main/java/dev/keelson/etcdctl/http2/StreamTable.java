@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The open streams. Their ids must be sent in ascending order (RFC 9113 §5.1.1), so a stream gets its id and is opened
- * under one lock. When the connection has ended, no stream can be opened.
+ * under one lock. When the connection has ended, no stream can be opened. Thread-safe.
  */
 final class StreamTable {
   private final ReentrantLock table = new ReentrantLock();
@@ -23,7 +23,7 @@ final class StreamTable {
     this.windows = windows;
   }
 
-  /** The new stream's number; the mailbox gets all that comes for it, at least how the connection was lost. */
+  /** Opens a stream and returns its id. On failure, returns 0 and puts the cause into the mailbox. */
   int open(List<HeaderField> fields, boolean end, Mailbox mailbox) {
     table.lock();
     try {
@@ -54,7 +54,7 @@ final class StreamTable {
     }
   }
 
-  /** Whether we ever opened it: a frame for one that we did not is the peer's fault (RFC 9113 §5.1). */
+  /** Whether this stream was ever opened. A frame for any other stream is a protocol error (RFC 9113 §5.1). */
   boolean isKnown(int stream) {
     table.lock();
     try {
@@ -92,12 +92,12 @@ final class StreamTable {
     }
   }
 
-  /** GOAWAY: nothing new; those above {@code last} were never looked at (RFC 9113 §6.8). */
+  /** Refuses new streams, and fails those above {@code last} as unprocessed (RFC 9113 §6.8). */
   void goAway(int last, String reason) {
     end(reason, last, true);
   }
 
-  /** The connection is gone, and with it every stream. */
+  /** Fails every stream, because the connection is lost. */
   void lost(String reason) {
     end(reason, 0, false);
   }

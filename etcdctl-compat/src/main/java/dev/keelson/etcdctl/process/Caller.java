@@ -6,15 +6,15 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What the caller gave to etcdctl, before the launcher's shell and Java changed it.
+ * The environment and open files with which etcdctl was started, before the launcher's shell and Java changed them.
  *
  * @param descriptors the numbers of the open files
  */
 record Caller(Map<String, String> environment, List<String> descriptors) {
-  /** Followed by 0, 1 and so on, because the kernel limits the size of one variable. */
+  /** The prefix of numbered variables, because the kernel limits the size of one variable. */
   private static final String ENVIRONMENT = "KEELSON_CALLERS_ENVIRONMENT_";
 
-  /** Reads the notes of {@code bin/etcdctl}. Without them, a command gets our environment and standard streams. */
+  /** Reads what {@code bin/etcdctl} has saved, or falls back to our environment and standard streams. */
   static Caller of(Map<String, String> own) {
     var encoded = new StringBuilder();
     for (int part = 0; own.containsKey(ENVIRONMENT + part); part++) {

@@ -31,7 +31,7 @@ final class Posix {
   /** More than any of the opaque structures needs. */
   private static final int STRUCTURE_BYTES = 1024;
   private static final int REGISTERS = 6;
-  /** Linking a signature takes tens of milliseconds. Integers and pointers share registers, so one serves all calls. */
+  /** Linking a signature takes tens of milliseconds. Integers and pointers share registers, so all calls use one. */
   private static final MethodHandle CALL = Linker.nativeLinker().downcallHandle(
       FunctionDescriptor.of(JAVA_LONG, JAVA_LONG, JAVA_LONG, JAVA_LONG, JAVA_LONG, JAVA_LONG, JAVA_LONG));
 
@@ -95,7 +95,7 @@ final class Posix {
     }
   }
 
-  /** Go has the C library's texts, with a small first letter unless they begin with an abbreviation. */
+  /** Lowercases the first letter of a C library message as Go does, unless it begins with an abbreviation. */
   private static String goText(long address) {
     var text = MemorySegment.ofAddress(address).reinterpret(Integer.MAX_VALUE).getString(0);
     return Character.isLowerCase(text.charAt(1)) ? Character.toLowerCase(text.charAt(0)) + text.substring(1) : text;

@@ -12,7 +12,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 
-/** A program to run with the variables and open files of etcdctl's caller. A failed start is a {@link Failure}. */
+/**
+ * A program to run with the variables and open files of etcdctl's caller. A failed start is a {@link Failure}. Only the
+ * creating thread uses an instance.
+ */
 public final class Program {
   private final List<String> words;
   private final Caller caller;
@@ -36,7 +39,7 @@ public final class Program {
     return this;
   }
 
-  /** Its standard input is /dev/null. */
+  /** Connects its standard input to /dev/null. */
   public Program withoutInput() {
     readsInput = false;
     return this;
@@ -46,7 +49,7 @@ public final class Program {
     return new ExitStatus(Posix.await(spawn()));
   }
 
-  /** Does not wait for its exit. */
+  /** Starts the program without waiting for it. The thread "reaper" collects its exit status. */
   public void start() {
     int pid = spawn();
     Threads.startPlatform("reaper", () -> Posix.await(pid));

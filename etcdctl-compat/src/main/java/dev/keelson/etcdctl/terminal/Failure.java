@@ -30,7 +30,7 @@ public final class Failure extends RuntimeException {
     return exitCode;
   }
 
-  /** Empty when there is nothing to say. */
+  /** Returns the message, which is empty for a silent failure. */
   public String text() {
     return String.valueOf(getMessage());
   }

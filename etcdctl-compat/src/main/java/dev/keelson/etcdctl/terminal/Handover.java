@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
 
-/** The notes of {@code etcdctl-quick} on what it did before Java took its place; none if it did not run. */
+/** The state that the C program {@code etcdctl-quick} passes to Java when it execs it; empty if it did not run. */
 public record Handover(List<String> notes) {
   private static final String VARIABLE = "KEELSON_ETCDCTL_HANDOVER";
 
@@ -42,13 +42,13 @@ public record Handover(List<String> notes) {
     return notes.contains("signals");
   }
 
-  /** Present if only the release of a lock is left: its command's status as from waitpid(2), or 0 without one. */
+  /** If only a lock's release remains, returns its command's waitpid(2) status, or 0 if it had no command. */
   public OptionalInt status() {
     var statuses = values("status=");
     return statuses.isEmpty() ? OptionalInt.empty() : OptionalInt.of(Integer.parseInt(statuses.getFirst()));
   }
 
-  /** Where a watch has to continue; {@code otherwise} if it has not begun. */
+  /** Returns the revision at which a watch must resume, or {@code otherwise} if it has not begun. */
   public long revision(long otherwise) {
     var revisions = values("revision=");
     return revisions.isEmpty() ? otherwise : Long.parseLong(revisions.getFirst());

@@ -7,7 +7,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.Optional;
 
-/** Reads the lines of an input. Text after the last line break is ignored. */
+/** Reads the lines of an input. Text after the last line break is ignored. Only the main thread uses it. */
 public final class Lines {
   private final InputStream in;
 
@@ -15,7 +15,7 @@ public final class Lines {
     this.in = new BufferedInputStream(in);
   }
 
-  /** Without its end; nothing when there are no more. */
+  /** Returns the next line without its line break, or empty at the end of the input. */
   public Optional<String> next() {
     var line = new ByteArrayOutputStream();
     try {

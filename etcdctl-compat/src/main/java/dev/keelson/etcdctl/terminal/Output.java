@@ -7,7 +7,7 @@ import java.io.OutputStream;
 
 /**
  * A buffered output for bytes and text, written on {@link #flush()} or when the buffer is full. Text is always UTF-8,
- * as in Go, whatever the locale is.
+ * as in Go, whatever the locale is. Each call is thread-safe.
  */
 public final class Output {
   private static final int BUFFER_BYTES = 32 << 10;
@@ -42,7 +42,7 @@ public final class Output {
     }
   }
 
-  /** If nobody reads, the code is what a shell reports of a program that SIGPIPE has ended. */
+  /** For a broken pipe, uses the exit code that a shell reports for SIGPIPE. */
   private static Failure failure(IOException cause) {
     return "Broken pipe".equals(cause.getMessage())
         ? Failure.silent(128 + 13) : Failure.error("failed to write the output: " + cause.getMessage());

@@ -5,8 +5,8 @@ import java.util.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps loggers and forgets them. Protobuf has one for each large class and nothing to say to users of a command line,
- * but Java's own manager reads a configuration for them, which takes a fifth of a short command.
+ * A log manager that does nothing. Protobuf creates loggers that users never need, and Java's default manager would
+ * spend a fifth of a short command reading its configuration.
  */
 public final class SilentLogs extends LogManager {
   @Override

@@ -58,7 +58,7 @@ public final class Started {
     return word.indexOf(REPLACEMENT) < 0;
   }
 
-  /** Each ends with a zero. */
+  /** Splits NUL-terminated strings. */
   private static List<String> words(byte[] bytes) {
     var pieces = List.of(Octets.text(bytes).split("\0", -1));
     return pieces.subList(0, pieces.size() - 1);
@@ -68,7 +68,7 @@ public final class Started {
     try {
       return Files.readAllBytes(Path.of("/proc/self", name));
     } catch (IOException elsewhere) {
-      return new byte[0]; // no Linux: what Java has read must do
+      return new byte[0]; // not Linux, so Java's decoded values are used
     }
   }
 }

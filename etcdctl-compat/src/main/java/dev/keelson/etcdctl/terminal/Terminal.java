@@ -11,7 +11,7 @@ import java.util.function.IntSupplier;
 
 /** The standard streams and environment variables of a command. */
 public record Terminal(InputStream in, Output out, Output err, Map<String, String> environment, Time time) {
-  /** Straight to the descriptors: Java's own print streams cost a start 10 ms and know locales. */
+  /** Uses the file descriptors directly, because Java's print streams add 10 ms and depend on the locale. */
   public static Terminal ofThisProcess() {
     System.setProperty("java.util.logging.manager", SilentLogs.class.getName());
     return new Terminal(
@@ -22,7 +22,7 @@ public record Terminal(InputStream in, Output out, Output err, Map<String, Strin
         SystemTime.CLOCK);
   }
 
-  /** What was said first is seen first, also where both streams end in one place. */
+  /** Prints a line to standard error. Flushes standard output first, to keep the order on a shared terminal. */
   public void complain(String line) {
     out.flush();
     err.println(line);

@@ -1,8 +1,8 @@
 /**
  * The process environment of a command: standard streams, variables, clock and exit code.
  *
- * <p>Enter at {@link dev.keelson.etcdctl.terminal.Terminal}; tests use their own. A command that fails throws a {@link
- * dev.keelson.etcdctl.terminal.Failure}, and only the main program prints it.
+ * <p>Start at {@link dev.keelson.etcdctl.terminal.Terminal}; tests use their own. A command that fails throws a
+ * {@link dev.keelson.etcdctl.terminal.Failure}, and only the main program prints it. Any thread may write output.
  *
  * <p>Must not know: what a command does.
  */

@@ -3,9 +3,9 @@ package dev.keelson.etcdctl.time;
 import dev.keelson.base.time.Time;
 import java.time.Duration;
 
-/** The moment by which something has to be done. */
+/** A deadline on the monotonic clock. Immutable. */
 public final class Deadline {
-  /** Longer than any wait, and short enough to be added to any clock. */
+  /** Longer than any wait, and too short to overflow when added to a clock reading. */
   private static final Duration FOR_EVER = Duration.ofDays(36_500);
 
   private final Time time;
@@ -27,12 +27,11 @@ public final class Deadline {
     return new Deadline(time, FOR_EVER, false);
   }
 
-  /** Whether there is an end at all. */
   public boolean isBounded() {
     return bounded;
   }
 
-  /** Not negative. */
+  /** Returns the remaining time, which is never negative. */
   public Duration left() {
     return Duration.ofNanos(nanosLeft());
   }
@@ -45,7 +44,7 @@ public final class Deadline {
     return nanosLeft() == 0;
   }
 
-  /** This deadline, or one after the given time, whichever comes first. */
+  /** Returns the earlier of this deadline and the end of the timeout. */
   public Deadline atMost(Duration timeout) {
     return timeout.toNanos() < nanosLeft() ? new Deadline(time, timeout, true) : this;
   }

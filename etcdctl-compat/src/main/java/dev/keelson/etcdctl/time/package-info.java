@@ -1,5 +1,6 @@
 /**
- * Deadlines and periodic work. Enter at {@link dev.keelson.etcdctl.time.Deadline}. Nothing here has a state.
+ * Deadlines and periodic work. Start at {@link dev.keelson.etcdctl.time.Deadline}. Everything is immutable, and runs on
+ * the caller's thread.
  *
  * <p>Must not know: what waits.
  */

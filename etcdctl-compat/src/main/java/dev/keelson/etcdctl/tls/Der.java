@@ -15,7 +15,7 @@ final class Der {
 
   private Der() {}
 
-  /** One element around the bytes of others. */
+  /** Encodes an element whose content is the concatenated parts. */
   static byte[] element(int tag, byte[]... parts) {
     var content = new ByteArrayOutputStream();
     for (var part : parts) {
@@ -37,7 +37,7 @@ final class Der {
     return element.toByteArray();
   }
 
-  /** The content of the first element in {@code bytes} that has this tag; elements in it are not looked at. */
+  /** Returns the content of the first top-level element with this tag. */
   static byte[] first(int tag, byte[] bytes) throws GeneralSecurityException {
     var at = 0;
     while (at + 1 < bytes.length) {

@@ -17,7 +17,7 @@ final class PemKey {
   private static final byte[] VERSION = Der.element(Der.INTEGER, new byte[1]);
   private static final byte[] RSA = HexFormat.of().parseHex("300d06092a864886f70d0101010500");
   private static final byte[] EC = HexFormat.of().parseHex("06072a8648ce3d0201");
-  /** Where SEC 1 names the curve. */
+  /** The tag of the curve parameter in SEC 1. */
   private static final int CURVE = 0xa0;
 
   private PemKey() {}
@@ -38,7 +38,7 @@ final class PemKey {
       try {
         return KeyFactory.getInstance(kind).generatePrivate(spec);
       } catch (GeneralSecurityException anotherKind) {
-        // The list has the next one.
+        // Tries the next algorithm.
       }
     }
     throw new GeneralSecurityException("tls: failed to parse private key");

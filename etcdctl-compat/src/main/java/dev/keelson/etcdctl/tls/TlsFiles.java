@@ -27,29 +27,29 @@ import javax.net.ssl.TrustManagerFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The PEM files for TLS that flags name; empty if a flag is not set.
+ * The TLS settings from flags, and the handshake that uses them. An unset flag is an empty string.
  *
- * @param trusted authorities; without it those that Java trusts
- * @param certificate what this client shows, with its {@code key}
- * @param unverified any server's certificate will do
- * @param serverName that all servers' certificates must contain; without it the host of each server
+ * @param trusted the CA certificate file; by default, Java's trust store applies
+ * @param certificate the client certificate file, which belongs to {@code key}
+ * @param unverified whether to accept any server certificate
+ * @param serverName the name that every server certificate must contain; by default, the server's host
  */
 public record TlsFiles(String trusted, String certificate, String key, boolean unverified, String serverName) {
   public static final TlsFiles NONE = new TlsFiles("", "", "", false);
 
-  /** The store exists for one process only and is never written. */
+  /** The key store exists only in memory. */
   private static final char[] NO_PASSWORD = {};
 
   public TlsFiles(String trusted, String certificate, String key, boolean unverified) {
     this(trusted, certificate, key, unverified, "");
   }
 
-  /** Whether anything is said about TLS. */
+  /** Whether any TLS file or a server name is set. */
   public boolean isGiven() {
     return Stream.of(trusted, certificate, key, serverName).anyMatch(text -> !text.isEmpty());
   }
 
-  /** Why these files cannot be used, if they cannot, as Go's client says it. */
+  /** Validates the files, and returns the error message of Go's client if they are unusable. */
   public Optional<String> complaint() {
     if (certificate.isEmpty() != key.isEmpty()) {
       return Optional.of("KeyFile and CertFile must both be present[key: " + key + ", cert: " + certificate + "]");
@@ -78,7 +78,7 @@ public record TlsFiles(String trusted, String certificate, String key, boolean u
     }
   }
 
-  /** Agrees on TLS over a connected socket, and on one of {@code protocols} where any are named (ALPN). */
+  /** Performs the TLS handshake on a connected socket, and offers {@code protocols} through ALPN. */
   public Socket over(Socket plain, String host, int port, String... protocols) throws IOException {
     return over(Optional.empty(), plain, host, port, protocols);
   }
@@ -103,7 +103,7 @@ public record TlsFiles(String trusted, String certificate, String key, boolean u
     }
   }
 
-  /** Loads most of Java's TLS, which takes long enough to use up a short timeout. */
+  /** Loads most of Java's TLS, whose initialization could otherwise use up a short timeout. */
   public Optional<SSLContext> preload() {
     try {
       var context = context();

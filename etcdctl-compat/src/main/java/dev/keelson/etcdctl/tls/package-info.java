@@ -1,7 +1,7 @@
 /**
  * TLS with the files that flags name, for both command lines, with Go's error messages.
  *
- * <p>Enter at {@link dev.keelson.etcdctl.tls.TlsFiles}. No state.
+ * <p>Start at {@link dev.keelson.etcdctl.tls.TlsFiles}. It has no state, and runs on the caller's thread.
  *
  * <p>Must not know: flags, endpoints, what is sent over the connection.
  */

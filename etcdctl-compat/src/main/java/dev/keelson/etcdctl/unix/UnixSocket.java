@@ -14,7 +14,10 @@ import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-/** A connected unix socket with the interface of a TCP socket. It is closed when a read exceeds its timeout. */
+/**
+ * A connected unix socket with the interface of a TCP socket. It is closed when a read exceeds its timeout. One thread
+ * may read while others write or close.
+ */
 public final class UnixSocket extends Socket {
   private final SocketChannel channel;
   private final InputStream input;
@@ -51,7 +54,7 @@ public final class UnixSocket extends Socket {
     return readMillisMax;
   }
 
-  /** There is nothing that could be delayed. */
+  /** Does nothing, because Unix sockets have no Nagle algorithm. */
   @Override
   public void setTcpNoDelay(boolean on) {}
 

@@ -1,7 +1,8 @@
 /**
  * Connections over unix sockets, which {@code java.net.Socket} does not support.
  *
- * <p>Enter at {@link dev.keelson.etcdctl.unix.UnixSocket}. No state.
+ * <p>Start at {@link dev.keelson.etcdctl.unix.UnixSocket}. It runs on the caller's thread, except that the JDK's timer
+ * closes a socket after a timeout.
  *
  * <p>Must not know: endpoints, TLS, what is sent over the connection.
  */

@@ -17,9 +17,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 
-/** The v2 command line: finds the command, runs it, and reports a failure. */
+/** The v2 command line: finds the command, runs it, and reports a failure. Runs on the main thread. */
 public final class V2Program {
-  /** The etcdctl whose behaviour this is. */
+  /** The version of etcdctl that this program imitates. */
   private static final String VERSION = "3.4.23";
 
   private static final Flag HELP = Flag.truth("help h", "print this help");

@@ -19,9 +19,9 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Every command by its path. A command is only created when it is needed, because each class slows down the start. */
+/** Looks up commands by path. Creates them on demand, because loading each class slows down the start. */
 final class CommandTable {
-  /** In the order of the alphabet, as they are listed. */
+  /** All commands, in alphabetical order for the help. */
   static final List<String> PATHS = List.of(
       "alarm disarm", "alarm list", "auth disable", "auth enable", "auth status", "check datascale", "check perf",
       "compaction", "completion bash", "completion zsh", "defrag", "del", "downgrade cancel", "downgrade enable",
@@ -33,7 +33,7 @@ final class CommandTable {
       "user add", "user delete", "user get", "user grant-role", "user list", "user passwd", "user revoke-role",
       "version", "watch");
 
-  /** cobra's. */
+  /** The largest edit distance for a suggestion, as in cobra. */
   private static final int SIMILAR_EDITS_MAX = 2;
 
   private static final Set<String> GROUPS = Set.of(
@@ -58,12 +58,12 @@ final class CommandTable {
     };
   }
 
-  /** A word that only says which kind of command will follow. */
+  /** Whether the word names a group of subcommands. */
   static boolean isGroup(String path) {
     return GROUPS.contains(path);
   }
 
-  /** The last word in full, if the words name a command or a group; its beginning will do while no other begins so. */
+  /** Returns the last word in full if the words name a command or group. A unique prefix is enough. */
   static Optional<String> complete(List<String> words) {
     var path = String.join(" ", words);
     if (isGroup(path) || find(path) != null) {
@@ -78,7 +78,7 @@ final class CommandTable {
     return meant.size() == 1 ? Optional.of(meant.getFirst()) : Optional.empty();
   }
 
-  /** First words that look like this one, as cobra finds them. */
+  /** Returns suggestions for a misspelled command, as cobra does. */
   static List<String> similarTo(String word) {
     return families().keySet().stream()
         .filter(first -> first.startsWith(word.toLowerCase(Locale.ROOT))
@@ -86,7 +86,7 @@ final class CommandTable {
         .toList();
   }
 
-  /** First words, and behind each the second ones that it takes; none for those that are commands by themselves. */
+  /** Returns each top-level command with its subcommands, if any. */
   static SortedMap<String, List<String>> families() {
     var families = new TreeMap<String, List<String>>();
     for (var path : PATHS) {

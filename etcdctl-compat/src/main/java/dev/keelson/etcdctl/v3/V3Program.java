@@ -15,7 +15,7 @@ import dev.keelson.etcdctl.v3.session.Session;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The v3 command line. */
+/** Finds and runs a v3 command on the main thread, and converts its failure to a message and an exit code. */
 public final class V3Program {
   private V3Program() {}
 
@@ -68,7 +68,7 @@ public final class V3Program {
     return flags;
   }
 
-  /** Where the words name no command there is a page to read, unless they were meant to. */
+  /** Prints help for a command line that names no command, or reports an unknown command. */
   private static int page(String group, CommandPath path, Terminal terminal) throws Exception {
     var help = new HelpPage(terminal.out());
     try {
@@ -100,7 +100,7 @@ public final class V3Program {
     return words.contains("help") ? dispatch(List.of(), terminal) : dispatch(arguments, terminal);
   }
 
-  /** The message twice, and between them the command's page: so cobra and etcdctl share the work. */
+  /** Prints the error before and after the help, because etcdctl and cobra each print it once. */
   private static int misused(UsageException wrong, Runnable page, Terminal terminal) {
     terminal.complain("Error: " + wrong.text());
     page.run();

@@ -4,9 +4,9 @@ import dev.keelson.etcdctl.command.Command;
 import dev.keelson.etcdctl.v3.session.Session;
 import java.util.List;
 
-/** {@code version}. */
+/** {@code version}: prints the client and API versions. */
 final class VersionCommand {
-  /** The etcd whose command line this is. */
+  /** The version of etcdctl that this program imitates. */
   static final String ETCD = "3.4.23";
   static final String API = "3.4";
 

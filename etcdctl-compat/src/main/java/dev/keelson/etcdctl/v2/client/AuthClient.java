@@ -10,7 +10,7 @@ import dev.keelson.etcdctl.v2.json.JsonReader;
 import java.util.List;
 import java.util.function.Supplier;
 
-/** {@code /v2/auth}: users, roles, and whether authentication is enabled. */
+/** The client for {@code /v2/auth}, which manages users, roles and authentication. */
 public final class AuthClient {
   private static final String AUTH = "/v2/auth";
 
@@ -30,7 +30,7 @@ public final class AuthClient {
     call(HttpRequest.delete(AUTH + "/enable"));
   }
 
-  /** All roles. Of a refusal it only says the status. */
+  /** Returns all roles. An error reports only the HTTP status. */
   public Json roles() throws ClientException {
     var answer = cluster.ask(HttpRequest.get(AUTH + "/roles"), timeout.get());
     if (answer.status() != 200) {
@@ -39,7 +39,7 @@ public final class AuthClient {
     return read(answer);
   }
 
-  /** Everything below a path, such as {@code /users}. */
+  /** Returns the JSON at a path such as {@code /users}. */
   public Json get(String path) throws ClientException {
     return read(call(HttpRequest.get(AUTH + path)));
   }

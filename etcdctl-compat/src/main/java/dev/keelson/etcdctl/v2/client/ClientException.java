@@ -16,17 +16,17 @@ public abstract sealed class ClientException extends Exception {
     return String.valueOf(getMessage());
   }
 
-  /** Whether no connection could be had: the sort of failure that gives a command up at once. */
+  /** Whether this is a connection failure, which aborts a command at once. */
   public boolean isConnection() {
     return false;
   }
 
-  /** What is said below the message. */
+  /** Returns the text to print below the message. */
   public String detail() {
     return "";
   }
 
-  /** A no of etcd's, with its number. */
+  /** An error response from etcd, with its error code. */
   public static final class Refused extends ClientException {
     @Serial private static final long serialVersionUID = 1;
 
@@ -35,7 +35,7 @@ public abstract sealed class ClientException extends Exception {
     }
   }
 
-  /** An answer that cannot be understood, or none in time. */
+  /** An invalid or unsuccessful response, or an invalid endpoint. */
   public static final class Wrong extends ClientException {
     @Serial private static final long serialVersionUID = 1;
 
@@ -44,7 +44,7 @@ public abstract sealed class ClientException extends Exception {
     }
   }
 
-  /** The endpoint could not be spoken with. */
+  /** The endpoint did not respond. */
   public static final class Unreachable extends ClientException {
     @Serial private static final long serialVersionUID = 1;
 
@@ -71,7 +71,7 @@ public abstract sealed class ClientException extends Exception {
     }
   }
 
-  /** None of the endpoints gave an answer. */
+  /** The request failed on every endpoint that was tried. */
   public static final class Unavailable extends ClientException {
     @Serial private static final long serialVersionUID = 1;
 

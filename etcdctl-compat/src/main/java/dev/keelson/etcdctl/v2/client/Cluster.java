@@ -15,8 +15,9 @@ import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
 /**
- * The endpoints of a cluster, in random order. A request goes to the one that responded last. If that fails, it goes to
- * the next one, unless repeating the request could execute it twice.
+ * Sends requests to a cluster's endpoints, which it keeps in random order. A request goes to the one that responded
+ * last. If that fails, it goes to the next one, unless repeating the request could execute it twice. Only the main
+ * thread uses it.
  */
 public final class Cluster {
   private final HttpCaller caller;
@@ -26,7 +27,7 @@ public final class Cluster {
   private List<Endpoint> endpoints = List.of();
   private int pinned;
 
-  /** A user's name and password; without a name nobody logs in. */
+  /** Credentials for basic authentication. An empty name means none. */
   public record Login(String user, String password) {
     public static final Login NOBODY = new Login("", "");
 
@@ -47,7 +48,7 @@ public final class Cluster {
     this.curl = curl;
   }
 
-  /** Takes these endpoints instead of those it has; the one that is asked first stays so where it is among them. */
+  /** Replaces the endpoints, but keeps preferring the current one if it is among them. */
   public void use(List<String> urls) throws ClientException {
     if (urls.isEmpty()) {
       throw new ClientException.NoEndpoints();
@@ -75,12 +76,12 @@ public final class Cluster {
     return endpoints.stream().map(Endpoint::text).toList();
   }
 
-  /** Asks what may be asked again. */
+  /** Sends a request that is safe to repeat, and tries each endpoint in turn. */
   HttpAnswer ask(HttpRequest request, RequestTimeouts timeout) throws ClientException {
     return ask(request, timeout, true);
   }
 
-  /** Asks what would happen twice: another endpoint only as long as no server has seen the request. */
+  /** Sends a request that must not be repeated. Tries further endpoints only while it is certainly unsent. */
   HttpAnswer askUntilSent(HttpRequest request, RequestTimeouts timeout) throws ClientException {
     return ask(request, timeout, false);
   }
@@ -111,10 +112,7 @@ public final class Cluster {
     throw new ClientException.Unavailable(failures);
   }
 
-  /**
-   * For requests that must not be sent twice: uses one endpoint only, and after a failure another one for the next
-   * request.
-   */
+  /** Sends a request to one endpoint only. After a failure, the next request uses the next endpoint. */
   HttpAnswer askOnce(HttpRequest request, RequestTimeouts timeout) throws ClientException {
     try {
       return askOne(endpoints.get(pinned), request, timeout);
@@ -138,7 +136,7 @@ public final class Cluster {
     }
   }
 
-  /** An endpoint may have a path, behind a proxy. */
+  /** Prepends the endpoint's path, which it may have behind a proxy. */
   private static HttpRequest below(Endpoint endpoint, HttpRequest request) {
     var path = endpoint.path();
     if (path.isEmpty() || path.equals("/")) {

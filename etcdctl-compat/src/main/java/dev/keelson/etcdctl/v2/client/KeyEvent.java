@@ -10,7 +10,7 @@ import java.util.Optional;
 /**
  * The response to an operation on keys: the action, the node, and its previous state.
  *
- * @param index etcd's index when it answered
+ * @param index etcd's index at the time of the response
  */
 public record KeyEvent(String action, Node node, Optional<Node> before, String index) {
   private static final String INVALID =

@@ -5,14 +5,14 @@ import dev.keelson.etcdctl.v2.http.RequestTimeouts;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** {@code /v2/keys}. */
+/** The client for {@code /v2/keys}. */
 public final class KeysClient {
   private static final String KEYS = "/v2/keys";
 
   private final Cluster cluster;
   private final Supplier<RequestTimeouts> timeout;
 
-  /** What a node has to be for a change to happen; empty and zero do not matter. */
+  /** The preconditions of a change. Empty and zero values are not checked. */
   public record Expected(String value, String index, Optional<Boolean> exists) {
     public static final Expected ANYTHING = new Expected("", "0", Optional.empty());
 
@@ -21,13 +21,15 @@ public final class KeysClient {
     }
   }
 
-  /** @param timeout how long the command may take from now on */
+  /**
+   * @param timeout returns the timeouts for a request that starts now
+   */
   public KeysClient(Cluster cluster, Supplier<RequestTimeouts> timeout) {
     this.cluster = cluster;
     this.timeout = timeout;
   }
 
-  /** How to read. */
+  /** The options of a get. */
   public record Reading(boolean quorum, boolean recursive, boolean sorted) {}
 
   public KeyEvent get(String key, Reading how) throws ClientException {
@@ -36,7 +38,7 @@ public final class KeysClient {
     return KeyEvent.of(cluster.ask(HttpRequest.get(path(key) + query.asQuery()), timeout.get()));
   }
 
-  /** Sets a key; a time to live that is not positive is none. */
+  /** Sets a key. A TTL that is not positive means no expiry. */
   public KeyEvent set(String key, String value, Expected expected, long ttl) throws ClientException {
     var query = query(expected).withUnlessEmpty("prevExist", expected.exists().map(String::valueOf).orElse(""));
     return put(key, query, new Queries().with("value", value), expected, ttl);
@@ -54,7 +56,7 @@ public final class KeysClient {
     return KeyEvent.of(creates ? cluster.askOnce(request, timeout.get()) : cluster.ask(request, timeout.get()));
   }
 
-  /** Under a name that the server chooses so that names are in the order of creation. */
+  /** Creates a key in the directory with a sequential name that the server chooses. */
   public KeyEvent createInOrder(String directory, String value, long ttl) throws ClientException {
     var form = withTtl(new Queries().with("value", value), ttl);
     var request = HttpRequest.form("POST", path(directory), form.encoded());
@@ -66,7 +68,7 @@ public final class KeysClient {
     return KeyEvent.of(cluster.askOnce(HttpRequest.delete(path(key) + query.asQuery()), timeout.get()));
   }
 
-  /** The first change at an index or later; waits for it. Index 0 waits for the next one. */
+  /** Waits for the first change at or after an index, or for the next change if the index is 0. */
   public KeyEvent await(String key, boolean recursive, long index) throws ClientException {
     var query = new Queries().with("recursive", Boolean.toString(recursive)).with("wait", "true")
         .with("waitIndex", Long.toUnsignedString(index));

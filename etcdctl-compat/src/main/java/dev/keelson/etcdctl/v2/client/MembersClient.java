@@ -10,7 +10,7 @@ import dev.keelson.etcdctl.v2.json.JsonReader;
 import java.util.List;
 import java.util.function.Supplier;
 
-/** {@code /v2/members}. */
+/** The client for {@code /v2/members}. */
 public final class MembersClient {
   private static final String MEMBERS = "/v2/members";
 
@@ -57,7 +57,7 @@ public final class MembersClient {
     return new GoJson().openObject().name("peerURLs").texts(urls).closeObject().toString();
   }
 
-  /** The first status is the good one; answers with the others say in a message what is wrong. */
+  /** Throws unless the status is {@code good} or 410. An {@code explained} status has a message in the body. */
   private static HttpAnswer expect(HttpAnswer answer, int good, int... explained) throws ClientException {
     for (var status : explained) {
       if (answer.status() == status) {

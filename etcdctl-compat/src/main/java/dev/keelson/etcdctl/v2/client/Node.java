@@ -12,7 +12,7 @@ import java.util.Optional;
  */
 public record Node(String key, boolean isDirectory, String value, Optional<List<Node>> nodes, String createdIndex,
     String modifiedIndex, Expiry expiry) {
-  /** When a node goes, and in how many seconds; empty and 0 when it stays. */
+  /** The expiration time and remaining seconds; empty and 0 without a TTL. */
   public record Expiry(String at, String ttl) {}
 
   static Node of(Json json) {
@@ -23,7 +23,7 @@ public record Node(String key, boolean isDirectory, String value, Optional<List<
         new Expiry(json.field("expiration").text(), json.field("ttl").digits()));
   }
 
-  /** In the shape of the Go client's own record, which is not the server's. */
+  /** Writes the JSON form of the Go client's struct, which differs from the server's. */
   void writeTo(GoJson json) {
     json.openObject().name("key").text(key);
     if (isDirectory) {

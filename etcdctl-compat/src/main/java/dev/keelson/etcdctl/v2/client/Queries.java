@@ -6,7 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Encodes the parameters of a query or a form, sorted by name as Go's client does. */
+/** Encodes the parameters of a query or a form, sorted by name as Go's client does. Only the main thread uses it. */
 final class Queries {
   private static final String PATH_LITERALS = "-_.~$&+,/:;=@";
 
@@ -25,7 +25,7 @@ final class Queries {
     return wanted ? with(name, "true") : this;
   }
 
-  /** As a form, or as a query without its question mark. */
+  /** Returns a form body, or a query without its question mark. */
   String encoded() {
     var text = new StringBuilder();
     values.forEach((name, value) -> text.append(text.isEmpty() ? "" : "&")
@@ -43,7 +43,7 @@ final class Queries {
     return URLEncoder.encode(octets, StandardCharsets.ISO_8859_1).replace("*", "%2A").replace("%7E", "~");
   }
 
-  /** A path as Go writes it into a URL. */
+  /** Percent-encodes a path as Go does. */
   static String path(String text) {
     var path = new StringBuilder();
     for (var octet : Octets.of(text)) {

@@ -33,7 +33,7 @@ final class BackupCommand {
     }
     session.terminal().flush();
     if (!new Program(words, session.terminal()).run().isSuccess()) {
-      throw Failure.silent(1); // etcdutl has said why
+      throw Failure.silent(1); // etcdutl has printed the error
     }
   }
 }

@@ -8,13 +8,12 @@ import java.util.List;
 /**
  * A command with its flags.
  *
- * @param name one word, or two when it belongs to a family
+ * @param name one word, or two for a subcommand such as "member add"
  * @param takes the words after the flags, as help shows them
  * @param wraps whether a command line of another program follows after two dashes
  */
 public record Command(String name, String takes, String summary, List<Flag> flags, String example, Action action,
     boolean wraps) {
-  /** What a command does. */
   public interface Action {
     /** A {@link ClientException} that a command does not catch is reported as an error of the server. */
     void run(Session session) throws ClientException, IOException, InterruptedException;

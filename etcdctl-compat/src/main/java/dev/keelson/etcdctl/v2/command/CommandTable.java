@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** All commands, in the order of their help. */
+/** All commands, in the order in which the help lists them. */
 public final class CommandTable {
   private CommandTable() {}
 

@@ -13,7 +13,7 @@ public final class Failures {
     return new Failure(ExitCode.BAD_ARGUMENTS, ERROR + text);
   }
 
-  /** Of commands that say only what is wrong. */
+  /** Returns a failure without the "Error:" prefix. */
   static Failure plain(String text) {
     return new Failure(ExitCode.BAD_ARGUMENTS, text);
   }

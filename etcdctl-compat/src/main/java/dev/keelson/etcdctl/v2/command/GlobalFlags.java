@@ -10,7 +10,7 @@ import java.util.Map;
 public final class GlobalFlags {
   private static final List<String> DEFAULT_ENDPOINTS = List.of("http://127.0.0.1:2379", "http://127.0.0.1:4001");
 
-  /** The newest name first; a variable of a newer name beats a flag of an older one. */
+  /** The flag's names, newest first. The variable of a newer name overrides the flag of an older one. */
   private static final List<String> ENDPOINT_FLAGS = List.of("endpoints", "endpoint", "peers");
 
   public static final List<Flag> FLAGS = List.of(
@@ -43,7 +43,7 @@ public final class GlobalFlags {
     return flags;
   }
 
-  /** The flag's value, or its variable's when it has none. */
+  /** Returns the flag's value, or else that of its environment variable. */
   String text(String flag) {
     var value = flags.text(flag);
     return value.isEmpty()
@@ -51,7 +51,7 @@ public final class GlobalFlags {
         : value;
   }
 
-  /** Whether the members that a domain names need no certificate for it. */
+  /** Whether members from SRV records are trusted without a certificate for the domain. */
   boolean believesRecords() {
     return flags.truth("insecure-discovery") || !environment.getOrDefault("ETCDCTL_INSECURE_DISCOVERY", "").isEmpty();
   }

@@ -73,7 +73,7 @@ final class HealthCommand {
     }
   }
 
-  /** The first of its URLs that answers decides. */
+  /** The first client URL that responds decides whether the member is healthy. */
   private static boolean isWell(Session session, Member member) {
     if (member.clientUrls().isEmpty()) {
       session.print("member " + member.id() + " is unreachable: no available published client urls");
@@ -98,7 +98,7 @@ final class HealthCommand {
     return false;
   }
 
-  /** Servers send it as a string or as a boolean. */
+  /** Servers send the field "health" as a string or as a boolean. */
   private static boolean saysItIsWell(Session session, String url) throws HttpException, JsonException {
     var answer = session.caller().call(Endpoint.parse(url), HttpRequest.get("/health"), session.timeout());
     var health = JsonReader.read(answer.body()).field("health");

@@ -102,7 +102,7 @@ final class KeyCommands {
     node.nodes().orElse(List.of()).forEach(child -> list(session, child));
   }
 
-  /** The second word; without one, all of standard input. */
+  /** Returns the second argument, or else all of standard input. */
   private static String value(Session session) throws IOException {
     if (session.words().size() > 1) {
       return session.flags().word(1);

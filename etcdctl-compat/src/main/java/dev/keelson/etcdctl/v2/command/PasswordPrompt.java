@@ -27,7 +27,7 @@ final class PasswordPrompt {
     return line.toString(StandardCharsets.UTF_8);
   }
 
-  /** stty complains by itself where there is no terminal; then there is no echo either. */
+  /** Ignores a failure, because without a terminal there is no echo, and stty prints its own error. */
   private static void echo(String mode) throws IOException, InterruptedException {
     new ProcessBuilder("stty", mode).inheritIO().start().waitFor();
   }

@@ -3,7 +3,7 @@ package dev.keelson.etcdctl.v2.command;
 import dev.keelson.base.worker.Threads;
 import dev.keelson.etcdctl.terminal.Terminal;
 
-/** Makes Ctrl-C a normal end of a command instead of a failure, until it is closed. */
+/** Until it is closed, a shutdown hook makes Ctrl-C exit with code 0. */
 final class QuietInterrupt implements AutoCloseable {
   private final Thread end;
 

@@ -18,7 +18,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
-/** One run of a command: its flags and arguments, and the client for the cluster. */
+/** One run of a command: its flags and arguments, and the client for the cluster. Only the main thread uses it. */
 public final class Session {
   private final Terminal terminal;
   private final GlobalFlags global;
@@ -61,7 +61,7 @@ public final class Session {
     }
   }
 
-  /** A word of the command line that has to be there. */
+  /** Returns the first argument, which is required. */
   String key() {
     if (flags.words().isEmpty()) {
       throw Failures.badArguments("key required");
@@ -73,7 +73,7 @@ public final class Session {
     return new KeysClient(synced(), this::timeout);
   }
 
-  /** Waits as long as it takes. */
+  /** Returns a client without a total timeout, for watches. */
   KeysClient watchedKeys() throws ClientException, IOException, InterruptedException {
     return new KeysClient(synced(), () ->
         new RequestTimeouts(global.flags().duration("timeout"), Deadline.never(terminal.time())));
@@ -125,7 +125,7 @@ public final class Session {
     }
   }
 
-  /** Those of the domain, if one is named. */
+  /** Returns the endpoints from the SRV records of --discovery-srv, or else from flags. */
   private List<String> endpoints() {
     var domain = global.text("discovery-srv");
     if (domain.isEmpty()) {
@@ -140,7 +140,7 @@ public final class Session {
     }
   }
 
-  /** With the endpoints that the cluster itself names, unless nobody wants to know. */
+  /** Returns the cluster with its members' client URLs as endpoints, unless --no-sync is set. */
   private Cluster synced() throws IOException, InterruptedException {
     var cluster = cluster();
     if (!global.flags().truth("no-sync")) {
@@ -186,7 +186,7 @@ public final class Session {
     }
   }
 
-  /** For commands that take no words. */
+  /** Fails if there are positional arguments. */
   void refuseWords() throws Failure {
     if (!flags.words().isEmpty()) {
       throw Failures.plain("No arguments accepted");

@@ -69,7 +69,7 @@ final class UserCommands {
     var roles = session.auth().get(AuthClient.named(USERS, user)).field("roles").items();
     var names = roles.stream().map(role -> role.field("role").text()).collect(Collectors.joining(" "));
     session.print("User: " + user);
-    // etcdctl has always shown an empty name for every name, first.
+    // etcd's etcdctl prints an empty name for each role before the real names.
     session.print("Roles: " + " ".repeat(roles.size()) + names);
   }
 

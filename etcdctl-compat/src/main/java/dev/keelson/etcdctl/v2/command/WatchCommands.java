@@ -87,7 +87,7 @@ final class WatchCommands {
         .start();
   }
 
-  /** Index 0 asks for the next change, whatever its index. */
+  /** Returns the first index to watch, or 0 for the next change. */
   private static long first(Session session) {
     long after = session.flags().number("after-index");
     return after == 0 ? 0 : after + 1;

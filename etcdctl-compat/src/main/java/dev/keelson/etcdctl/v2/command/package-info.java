@@ -1,7 +1,7 @@
 /**
  * The commands of {@code ETCDCTL_API=2 etcdctl}, a class per group.
  *
- * <p>Enter at {@link dev.keelson.etcdctl.v2.command.CommandTable}. A command gets a {@link
+ * <p>Start at {@link dev.keelson.etcdctl.v2.command.CommandTable}. A command gets a {@link
  * dev.keelson.etcdctl.v2.command.Session}. It prints its result, or throws a {@link
  * dev.keelson.etcdctl.terminal.Failure} with the message and the exit code. The main thread owns everything.
  *

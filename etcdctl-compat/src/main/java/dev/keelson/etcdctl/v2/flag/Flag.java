@@ -3,17 +3,16 @@ package dev.keelson.etcdctl.v2.flag;
 import java.util.List;
 
 /**
- * A flag of a command.
+ * A flag of a v2 command.
  *
- * @param names how it may be written; the first is the one that it is asked for by
- * @param initial its value when nobody says
- * @param help a line for people
+ * @param names its name, followed by its aliases
+ * @param initial its default value
  */
 public record Flag(List<String> names, Kind kind, String initial, String help) {
-  /** A flag that exists for compatibility and is not in the help. */
+  /** The help text of a hidden flag, which exists only for compatibility. */
   public static final String UNSUNG = "";
 
-  /** What a value has to be. */
+  /** The type of a flag's value. */
   public enum Kind {
     TRUTH,
     TEXT,

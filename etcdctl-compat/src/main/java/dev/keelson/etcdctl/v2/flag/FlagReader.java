@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Parses flags up to the first argument that is none. */
+/** Parses flags up to the first positional argument. */
 public final class FlagReader {
   private static final String END = "--";
 
@@ -26,8 +26,8 @@ public final class FlagReader {
 
   /**
    * Moves known flags before the words, so that {@code set /a 1 --ttl 5} means the same as {@code set --ttl 5 /a 1}.
-   * What only looks like a flag stays a word: {@code set /a -1} stores -1. Nothing after {@code --} is moved, because
-   * it ends the flags.
+   * Unknown flags stay positional, so {@code set /a -1} stores -1. Nothing after {@code --} is moved, because it ends
+   * the flags.
    */
   public List<String> flagsFirst(List<String> arguments) {
     var front = new ArrayList<String>();

@@ -33,7 +33,7 @@ public record FlagValues(Map<String, List<String>> given, Map<String, String> in
     return checked(() -> GoDuration.parse(text(flag)));
   }
 
-  /** The word at a position; empty when there are fewer. */
+  /** Returns the argument at a position, or an empty string if there is none. */
   public String word(int position) {
     return position < words.size() ? words.get(position) : "";
   }

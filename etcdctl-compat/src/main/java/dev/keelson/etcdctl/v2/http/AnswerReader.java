@@ -9,9 +9,9 @@ import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
 
-/** Reads an HTTP response (RFC 9112), with the three ways in which etcd's servers end a body. */
+/** Reads one HTTP/1.1 response (RFC 9112) on the main thread. Its body may be chunked, sized or end at EOF. */
 final class AnswerReader {
-  /** etcd's answers have a dozen headers of some bytes. */
+  /** Far more than etcd's dozen short headers need. */
   private static final int HEAD_BYTES_MAX = 64 << 10;
 
   private final InputStream in;

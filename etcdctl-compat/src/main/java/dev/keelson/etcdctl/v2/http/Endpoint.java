@@ -6,10 +6,10 @@ import dev.keelson.etcdctl.go.GoUrl;
 /**
  * The address of a server.
  *
- * @param text as it was written
+ * @param text the URL as it was given
  */
 public record Endpoint(String text, String scheme, String authority, String path) {
-  /** Reads a URL; fails with the words of Go's {@code url.Parse}. */
+  /** Reads a URL; fails with the messages of Go's {@code url.Parse}. */
   public static Endpoint parse(String text) throws HttpException {
     try {
       var url = GoUrl.parse(text);
@@ -23,7 +23,7 @@ public record Endpoint(String text, String scheme, String authority, String path
     return scheme.equals("https") || scheme.equals("unixs");
   }
 
-  /** Whether the authority is the name of a unix socket: as in Go, it has no directory but this one. */
+  /** Whether the authority names a Unix socket, which must be in the working directory, as in Go. */
   boolean isSocketFile() {
     return scheme.equals("unix") || scheme.equals("unixs");
   }

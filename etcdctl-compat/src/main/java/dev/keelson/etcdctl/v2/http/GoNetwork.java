@@ -17,7 +17,7 @@ final class GoNetwork {
     };
   }
 
-  /** TLS could not be agreed on, or the server does not take our certificate. */
+  /** Returns the message for a failed handshake or a rejected client certificate. */
   static String secure(SSLException failure) {
     var text = String.valueOf(failure.getMessage());
     if (text.contains("unable to find valid certification path") || text.contains("Empty issuer")) {
@@ -40,7 +40,7 @@ final class GoNetwork {
     return "dial tcp " + endpoint.host() + ":" + endpoint.port() + ": connect: ";
   }
 
-  /** Java says "Connection refused", and sometimes more behind a parenthesis. */
+  /** Strips the details that Java may append in parentheses, and uses Go's wording. */
   private static String reason(IOException failure) {
     var text = String.valueOf(failure.getMessage());
     var parenthesis = text.indexOf(" (");

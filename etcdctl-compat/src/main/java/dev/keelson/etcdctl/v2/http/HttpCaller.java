@@ -19,9 +19,12 @@ import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSocket;
 import org.jspecify.annotations.Nullable;
 
-/** Sends one request to one endpoint and reads the complete response, following redirects. */
+/**
+ * Sends one request to one endpoint and reads the complete response, following redirects. Only the main thread calls
+ * it.
+ */
 public final class HttpCaller {
-  /** As Go's client. */
+  /** The limit of Go's client. */
   private static final int REDIRECTS_MAX = 10;
 
   private final TlsFiles tls;
@@ -64,7 +67,7 @@ public final class HttpCaller {
     }
     var head = timeout.whole().atMost(timeout.head());
     try (var socket = reach(endpoint, timeout, head)) {
-      // Most of a first handshake is this program loading classes, for which the server must not be blamed.
+      // The header timeout restarts after the handshake, most of which is class loading in this process.
       var left = endpoint.isSecure() ? timeout.whole().atMost(timeout.head()) : head;
       return exchange(socket, endpoint, request, timeout, left);
     } catch (SocketTimeoutException late) {
@@ -118,7 +121,7 @@ public final class HttpCaller {
         socket.close();
       }
     } catch (IOException alreadyGone) {
-      // It is not used any more.
+      // The socket is no longer needed.
     }
   }
 
@@ -133,7 +136,7 @@ public final class HttpCaller {
     return answer.readBody();
   }
 
-  /** A server that did not like our certificate says so only now, and perhaps before we are done. */
+  /** A server's rejection of our certificate shows only now, possibly as a failed write. */
   private static void send(Socket socket, byte[] request) throws IOException {
     try {
       socket.getOutputStream().write(request);
@@ -171,7 +174,7 @@ public final class HttpCaller {
         : new HttpException("client: endpoint " + endpoint.text() + " exceeded header timeout");
   }
 
-  /** A socket takes 0 for "unlimited". */
+  /** Returns at least 1, because a socket timeout of 0 means no limit. */
   private static int millis(Deadline deadline) {
     return Math.clamp(deadline.left().toMillis(), 1, Integer.MAX_VALUE);
   }

@@ -6,11 +6,11 @@ import java.io.Serial;
 public final class HttpException extends Exception {
   @Serial private static final long serialVersionUID = 1;
 
-  /** How far the call came. */
+  /** The cause of the failure. */
   public enum Kind {
-    /** The connection could not be made or broke: another endpoint can be used. */
+    /** The connection failed or broke, so another endpoint can be used. */
     CONNECTION,
-    /** The caller's time is up. */
+    /** The command's total timeout has expired. */
     DEADLINE,
     /** Anything else. */
     OTHER
@@ -33,7 +33,7 @@ public final class HttpException extends Exception {
     this.unsent = unsent;
   }
 
-  /** The same, of a request that never left. */
+  /** Returns a copy that marks the request as unsent. */
   HttpException beforeSending() {
     return new HttpException(kind, text(), true);
   }

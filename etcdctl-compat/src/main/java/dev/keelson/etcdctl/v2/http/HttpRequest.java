@@ -4,7 +4,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * A request.
+ * An HTTP request.
  *
  * @param target path and query, already percent-encoded
  * @param body empty when there is none

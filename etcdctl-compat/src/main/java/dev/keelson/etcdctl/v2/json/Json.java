@@ -5,7 +5,7 @@ import java.util.Map;
 
 /** A JSON value. Accessing it as another type returns the empty value, as Go's decoder does. */
 public sealed interface Json {
-  /** Fields in the order in which they came. */
+  /** An object, with its fields in their original order. */
   record Fields(Map<String, Json> fields) implements Json {}
 
   /** An array. */

@@ -3,7 +3,7 @@ package dev.keelson.etcdctl.v2.json;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 
-/** Parses a text that contains exactly one JSON value. */
+/** Parses a text that contains exactly one JSON value. Each call has its own instance. */
 public final class JsonReader {
   /** Deeper than any real tree of keys. A deeper document is rejected before the stack overflows. */
   private static final int DEPTH_MAX = 1_000;

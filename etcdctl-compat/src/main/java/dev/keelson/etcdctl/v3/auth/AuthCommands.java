@@ -14,7 +14,7 @@ import dev.keelson.etcdctl.v3.session.Session;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The commands of this package, including those that enable and disable authentication. */
+/** Implements the {@code auth} commands, and looks up the {@code user} and {@code role} commands. */
 public final class AuthCommands {
   private static final String ROOT = "root";
 

@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** {@code role …}. */
+/** The {@code role} commands. */
 final class RoleCommands {
   private static final List<Flag> RANGE = List.of(
       Flag.truth("from-key", "apply to <key> and all keys that sort after it"),

@@ -17,7 +17,7 @@ import dev.keelson.etcdctl.v3.session.Session;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** {@code user …}. */
+/** The {@code user} commands. */
 final class UserCommands {
   private static final Flag INTERACTIVE =
       new Flag("interactive", '\0', Flag.Kind.TRUTH, "true", "prompt for the password; if false, read it from stdin");

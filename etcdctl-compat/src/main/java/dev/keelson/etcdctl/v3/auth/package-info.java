@@ -1,9 +1,9 @@
 /**
- * user, role and auth.
+ * The commands {@code user}, {@code role} and {@code auth}.
  *
- * <p>Enter at {@link dev.keelson.etcdctl.v3.auth.AuthCommands}, which lists them. The main thread owns everything.
+ * <p>Start at {@link dev.keelson.etcdctl.v3.auth.AuthCommands}, which lists them. The main thread owns everything.
  *
- * <p>Must not know: HTTP/2, what a format of output looks like.
+ * <p>Must not know: HTTP/2, the output formats.
  */
 @NullMarked
 package dev.keelson.etcdctl.v3.auth;

@@ -6,7 +6,7 @@ import dev.keelson.etcdctl.v3.session.Session;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** {@code check perf} and {@code check datascale}. */
+/** Defines the commands {@code check perf} and {@code check datascale}. */
 public final class CheckCommands {
   private CheckCommands() {}
 

@@ -7,9 +7,9 @@ import dev.keelson.etcdctl.v3.session.Session;
 import java.util.List;
 import java.util.Locale;
 
-/** {@code check perf}: writes for a minute, evaluates three figures, and deletes everything again. */
+/** {@code check perf}: writes for a minute, checks throughput and latency, and deletes its keys. */
 final class PerfCommand {
-  /** What etcdctl calls good enough. */
+  /** etcdctl's thresholds for passing. */
   private static final double THROUGHPUT_SHARE_MIN = 0.9;
   private static final double SLOWEST_SECONDS_MAX = 0.5;
   private static final double DEVIATION_SECONDS_MAX = 0.1;
@@ -57,7 +57,7 @@ final class PerfCommand {
     return String.format(Locale.ROOT, "%.6fs", value);
   }
 
-  /** A value of a kilobyte, the same every time. */
+  /** Returns the value of every put: 1 KiB of zeros. */
   static ByteString value() {
     return ByteString.copyFrom(new byte[1_024]);
   }

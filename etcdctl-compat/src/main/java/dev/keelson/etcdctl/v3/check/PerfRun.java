@@ -24,7 +24,6 @@ final class PerfRun {
   private static final Duration PATIENCE = Duration.ofSeconds(10);
   private static final int KEY_BYTES = 256;
 
-  /** What came of it. */
   record Result(double perSecond, double slowestSeconds, double deviationSeconds, long failures) {}
 
   private final Client client;
@@ -32,7 +31,7 @@ final class PerfRun {
   private final ByteString prefix;
   private final Terminal terminal;
   private final Time time;
-  /** Tickets, one a write: as many as may be late, which is one second's worth. */
+  /** One ticket permits one write. The queue holds a backlog of at most one second. */
   private final BlockingQueue<Long> tickets;
   private final BlockingQueue<Double> taken;
   private int portions;
@@ -96,7 +95,7 @@ final class PerfRun {
     }
   }
 
-  /** Negative when the write failed. */
+  /** Writes one key, and returns the latency, or -1 on failure. */
   private double seconds(long number) throws InterruptedException {
     var text = Long.toString(number);
     var key = prefix.concat(ByteString.copyFromUtf8("0".repeat(Math.max(0, KEY_BYTES - text.length())) + text));

@@ -19,7 +19,7 @@ final class Progress {
     this.total = total;
   }
 
-  /** Until all is done. */
+  /** Updates the line until the counter reaches the total. */
   void follow(AtomicInteger done) throws InterruptedException {
     var time = terminal.time();
     long beginNanos = time.monotonicNanos();

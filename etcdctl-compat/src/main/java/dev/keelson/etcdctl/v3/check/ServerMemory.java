@@ -24,7 +24,9 @@ final class ServerMemory {
     this.session = session;
   }
 
-  /** @param when for the sentence that says why it cannot be read */
+  /**
+   * @param when "before" or "after", for the error message
+   */
   double bytes(String when) {
     var out = session.terminal().out();
     var url = (endpoint.contains("://") ? endpoint : "http://" + endpoint) + "/metrics";

@@ -14,7 +14,7 @@ import dev.keelson.etcdctl.v3.client.Rpcs;
 import dev.keelson.etcdctl.v3.kv.KeyRange;
 import dev.keelson.etcdctl.v3.session.Session;
 
-/** The keys of a check. It makes sure that their prefix is empty before, and deletes them afterwards. */
+/** Verifies that a check's key prefix is unused, and deletes its keys afterwards. */
 final class TestKeys {
   private final Session session;
   private final String name;
@@ -30,7 +30,9 @@ final class TestKeys {
     return range.key();
   }
 
-  /** @param stop what etcdctl ends its sentence with */
+  /**
+   * @param stop the final punctuation of the error message
+   */
   void requireNone(String stop) throws InterruptedException {
     var existing = session.ask(Rpcs.range(), RangeRequest.newBuilder()
         .setKey(range.key()).setRangeEnd(range.end()).setLimit(1).build());
@@ -40,7 +42,7 @@ final class TestKeys {
     }
   }
 
-  /** And what else the flags want done afterwards. */
+  /** Deletes the keys, and then compacts and defragments if flags request it. */
   void delete() throws InterruptedException {
     var arguments = session.arguments();
     var out = session.terminal().out();

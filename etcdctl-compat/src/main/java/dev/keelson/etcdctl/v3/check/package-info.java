@@ -1,9 +1,11 @@
 /**
- * check: tests whether a cluster can sustain a rate of writes, and how much memory it needs for many keys.
+ * The {@code check} commands, which test whether a cluster can sustain a rate of writes, and how much memory it needs
+ * for many keys.
  *
- * <p>Enter at {@link dev.keelson.etcdctl.v3.check.CheckCommands}. Several threads write; they share only counters.
+ * <p>Start at {@link dev.keelson.etcdctl.v3.check.CheckCommands}. The main thread starts many virtual threads that
+ * write, and collects their results.
  *
- * <p>Must not know: HTTP/2, what a format of output looks like.
+ * <p>Must not know: HTTP/2, the output formats.
  */
 @NullMarked
 package dev.keelson.etcdctl.v3.check;

@@ -21,11 +21,11 @@ import java.util.stream.IntStream;
 
 /** Calls etcd on any available endpoint. Any thread may call it once {@link #resume} has returned. */
 public final class Client implements AutoCloseable {
-  /** As etcd's client. */
+  /** The limit of etcd's client. */
   private static final int ATTEMPTS_MAX = 100;
-  /** As in etcd's client, which varies it randomly by a tenth. */
+  /** The pause of etcd's client, without its 10% jitter. */
   private static final Duration BACKOFF = Duration.ofMillis(25);
-  /** Refusals of a token that was good, or was not needed, when it was fetched. */
+  /** The errors after which a new login can help. */
   private static final Set<String> TOKEN_IS_OLD = Set.of(
       "etcdserver: invalid auth token", "etcdserver: revision of auth store is old", "etcdserver: user name is empty");
 
@@ -52,7 +52,7 @@ public final class Client implements AutoCloseable {
         settings.endpoints().stream().map(Endpoint::of).toList(), direct, dialer, settings.dialTimeout(), time);
   }
 
-  /** For a command that another program has begun: the calls that it made only read what it received. */
+  /** Continues a command of {@code etcdctl-quick}. Calls that it has made return its recorded responses. */
   public void resume(Handover handover) {
     sentBefore = new SentBefore(handover);
   }
@@ -78,19 +78,19 @@ public final class Client implements AutoCloseable {
     }
   }
 
-  /** For requests that can be repeated: tries the next endpoint as long as none is available. */
+  /** Sends a request that is safe to repeat, and retries it while endpoints are unavailable. */
   public <Q extends MessageLite, A extends MessageLite> A ask(Rpc<Q, A> rpc, Q request, Deadline deadline)
       throws RpcException, InterruptedException {
     return loggedIn(rpc, request, deadline, true);
   }
 
-  /** For what changes something: tried again only when it is certain that no server has looked at it. */
+  /** Sends a request that must not be repeated. Retries only if no server can have processed it. */
   public <Q extends MessageLite, A extends MessageLite> A once(Rpc<Q, A> rpc, Q request, Deadline deadline)
       throws RpcException, InterruptedException {
     return loggedIn(rpc, request, deadline, false);
   }
 
-  /** Tokens end while a command waits: then it gets another one, and asks again, as nothing was done. */
+  /** Logs in again and retries if the token was rejected, in which case the request had no effect. */
   private <Q extends MessageLite, A extends MessageLite> A loggedIn(
       Rpc<Q, A> rpc, Q request, Deadline deadline, boolean repeatable) throws RpcException, InterruptedException {
     try {
@@ -141,11 +141,10 @@ public final class Client implements AutoCloseable {
   }
 
   /**
-   * A stream for as long as it lasts. Whoever waits on one for long would not notice that the server has gone without a
-   * word, so the connection is pinged from now on. A stream has no way to ask again, so it begins with a new token, as
-   * with etcd's client.
+   * Opens a stream, and starts pinging its connection to detect a silent server failure. Like etcd's client, it logs in
+   * again first, because a stream cannot replace an expired token.
    *
-   * @param requireLeader whether it is to end when its member loses the leader
+   * @param requireLeader whether the stream must fail when its member has no leader
    */
   public <Q extends MessageLite, A extends MessageLite> Call<Q, A> open(
       Rpc<Q, A> rpc, boolean requireLeader, Deadline deadline) throws RpcException, InterruptedException {
@@ -164,14 +163,14 @@ public final class Client implements AutoCloseable {
     return new Metadata(dialer.isSecure(endpoint) ? "https" : "http", endpoint.authority(), fields);
   }
 
-  /** The same in every other respect, at other endpoints. */
+  /** Returns a client with the same settings for other endpoints. */
   public Client at(List<String> others) {
     var client = new Client(settings.at(others), log, time);
     client.extra = extra;
     return client;
   }
 
-  /** For asking one member about itself: it is spoken with directly, and there is nowhere else to go. */
+  /** Returns a client for exactly one member, without failover. */
   public Client only(String endpoint) {
     var client = new Client(settings.at(List.of(endpoint)), true, log, time);
     client.extra = extra;
@@ -179,7 +178,7 @@ public final class Client implements AutoCloseable {
     return client;
   }
 
-  /** Another cluster altogether, spoken with as patiently as this one. */
+  /** Returns a client for another cluster, with the same timeouts and limits. */
   public Client to(String endpoint, Security security, ClientSettings.Login login) {
     var there = new ClientSettings(
         List.of(endpoint.split(",")), settings.dialTimeout(), settings.keepAliveTime(), settings.keepAliveTimeout(),
@@ -191,7 +190,7 @@ public final class Client implements AutoCloseable {
     return settings.endpoints();
   }
 
-  /** Before the process ends: Java waits 0.3 s for a thread that still reads from a socket. */
+  /** Closes the connection. Otherwise Java would wait 0.3 s at exit for the thread that reads from it. */
   @Override
   public void close() {
     endpoints.close();

@@ -13,7 +13,7 @@ public record ClientSettings(
     MessageLimits limits,
     Security security,
     Login login) {
-  /** Who we are; an empty name is nobody. */
+  /** The credentials. An empty name means no login. */
   public record Login(String name, String password) {
     public static final Login NOBODY = new Login("", "");
 

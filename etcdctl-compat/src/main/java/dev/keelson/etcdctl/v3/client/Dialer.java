@@ -8,7 +8,7 @@ import java.io.IOException;
 import java.net.Socket;
 import java.time.Duration;
 
-/** Opens connections. */
+/** Opens HTTP/2 connections over TCP or Unix sockets, with TLS if configured. */
 final class Dialer {
   private static final String HTTP2 = "h2";
 
@@ -38,7 +38,7 @@ final class Dialer {
       throw new IOException("address " + endpoint.text() + ": missing port in address");
     }
     if (endpoint.host().chars().anyMatch(Character::isLetter)) {
-      NameCache.disable(); // not for addresses: it reads a file, and most commands are short
+      NameCache.disable(); // skipped for IP addresses, because it reads a file, which is slow
     }
     return GoDialer.connect(endpoint.host(), endpoint.port(), Duration.ofMillis(millis));
   }

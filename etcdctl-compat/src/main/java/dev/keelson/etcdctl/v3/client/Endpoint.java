@@ -8,7 +8,7 @@ import java.util.Optional;
 /**
  * The address of a server.
  *
- * @param socketFile of a unix socket, by which the server is reached instead of host and port
+ * @param socketFile the path of a Unix socket, which replaces host and port
  */
 public record Endpoint(String text, String host, int port, boolean secure, Optional<Path> socketFile) {
   /** An invalid port becomes 0: connecting to it fails, as in Go. */
@@ -27,7 +27,7 @@ public record Endpoint(String text, String host, int port, boolean secure, Optio
         Optional.empty());
   }
 
-  /** Why it cannot be reached, in Go's words. */
+  /** Returns Go's message for a failure to connect. */
   String complaint(IOException unreachable) {
     return socketFile.map(file -> DialError.text(file, unreachable))
         .orElseGet(() -> DialError.text(host, port, unreachable));
@@ -42,7 +42,7 @@ public record Endpoint(String text, String host, int port, boolean secure, Optio
     }
   }
 
-  /** Without scheme and path. */
+  /** Returns the host and port for the {@code :authority} header. */
   String authority() {
     if (socketFile.isPresent()) {
       return host;

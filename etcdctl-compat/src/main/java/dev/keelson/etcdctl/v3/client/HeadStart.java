@@ -7,8 +7,8 @@ import java.net.InetAddress;
 import java.net.Socket;
 
 /**
- * Loads the classes for protobuf and the network while another thread still parses the command line: each takes Java
- * some 20 ms, which is a tenth of a short command.
+ * Loads the classes for protobuf and the network on a background thread while the main thread parses the command line:
+ * each takes Java some 20 ms, which is a tenth of a short command.
  */
 public final class HeadStart {
   private HeadStart() {}

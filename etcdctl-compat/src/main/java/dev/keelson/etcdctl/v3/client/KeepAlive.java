@@ -26,7 +26,7 @@ final class KeepAlive implements Runnable {
   @Override
   public void run() {
     if (!connection.takeKeepAlive()) {
-      return; // an earlier stream's does it
+      return; // the thread of an earlier stream sends the pings
     }
     try {
       Periodic.run(pause, time, () -> {

@@ -12,7 +12,7 @@ import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/** Prints the line that etcd's client logs for every failed attempt, including the last one. */
+/** Prints the line that etcd's client logs for every failed attempt, including the last one. Thread-safe. */
 public final class RetryLog {
   private final Terminal terminal;
   private final Supplier<RandomGenerator> random;
@@ -32,7 +32,7 @@ public final class RetryLog {
         + ",\"error\":" + GoQuote.quote(status.toString()) + "}");
   }
 
-  /** One for all, though calls to several endpoints may fail at once. */
+  /** Returns the ID that all log lines share, even if several calls fail at once. */
   private synchronized UUID client() {
     if (client == null) {
       var chance = random.get();
@@ -48,7 +48,7 @@ public final class RetryLog {
     return mark < 0 || (direct && first.startsWith("unix")) ? first : first.substring(mark + 3);
   }
 
-  /** By hand, because Java's formatters cost more than the rest of the command. */
+  /** Formats the time by hand, because Java's formatters cost more than the rest of the command. */
   private String timestamp() {
     var now = ZonedDateTime.ofInstant(SystemTime.CLOCK.instant(), ZoneId.systemDefault());
     var offset = now.getOffset().getTotalSeconds() / 60;

@@ -5,12 +5,12 @@ import dev.keelson.etcdctl.tls.TlsFiles;
 /**
  * The TLS settings from flags.
  *
- * @param plain whether endpoints without a scheme are spoken with openly, if no files are named
+ * @param plain whether endpoints without a scheme use plain text if no TLS files are given
  */
 public record Security(TlsFiles files, boolean plain) {
   public static final Security NONE = new Security(TlsFiles.NONE, true);
 
-  /** Whether endpoints without a scheme are to be spoken with over TLS. */
+  /** Whether endpoints without a scheme use TLS. */
   boolean isWanted() {
     return files.isGiven() || !plain;
   }

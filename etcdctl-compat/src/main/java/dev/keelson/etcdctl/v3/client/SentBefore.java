@@ -15,8 +15,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The outcomes of the calls that {@code etcdctl-quick} made before Java was started. They are the first calls of the
- * command, and each outcome is used once. A change must not be sent twice. Any thread may ask for one.
+ * Replays the responses to the calls that {@code etcdctl-quick} made before Java started, so that no write is sent
+ * twice. They are the command's first calls, and each response is used once. Thread-safe.
  */
 final class SentBefore {
   static final SentBefore NOTHING = new SentBefore(new Handover(List.of()));
@@ -32,7 +32,7 @@ final class SentBefore {
     methods = handover.calls();
   }
 
-  /** Null if this call was not made: another thread may call other methods in between. */
+  /** Returns the next recorded response, or null if it belongs to another method or none is left. */
   synchronized <Q extends MessageLite, A extends MessageLite> @Nullable A answer(Rpc<Q, A> rpc, Deadline deadline)
       throws RpcException, InterruptedException {
     if (next == methods.size() || !rpc.path().endsWith("." + methods.get(next))) {

@@ -17,11 +17,11 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The endpoints, and the connection that all new calls of a client share. Connections that were replaced finish their
- * calls, and may be used again later. The lock is held while it connects.
+ * Chooses the endpoint and keeps the connection that all new calls of a client share. Replaced connections finish their
+ * calls, and may be reused later. Thread-safe: one thread connects while the others wait for the lock.
  */
 final class SharedEndpoints implements AutoCloseable {
-  /** Between two rounds through all endpoints when none could be reached: grpc-go begins at a second. */
+  /** The pause after all endpoints have failed. grpc-go starts with one second. */
   private static final Duration PAUSE = Duration.ofMillis(250);
 
   /** An endpoint that we connected to. */
@@ -34,10 +34,10 @@ final class SharedEndpoints implements AutoCloseable {
   private final Time time;
   private final boolean direct;
   private int next;
-  /** In Go's words; empty if nothing has failed. */
+  /** Go's message for the last failure to connect, or empty. */
   private String lastFailure = "";
   private @Nullable Reached current;
-  /** The newest for each endpoint, by its text; it may have ended. */
+  /** The newest connection to each endpoint, which may have ended. */
   private final Map<String, Reached> opened = new HashMap<>();
 
   SharedEndpoints(List<Endpoint> endpoints, boolean direct, Dialer dialer, Duration dialTimeout, Time time) {
@@ -48,7 +48,7 @@ final class SharedEndpoints implements AutoCloseable {
     this.time = time;
   }
 
-  /** The connection in use, or a new one to whichever endpoint can be reached first. */
+  /** Returns the current connection, or connects to the first reachable endpoint. */
   Reached reach(Deadline deadline) throws RpcException, InterruptedException {
     if (!choice.tryLock(deadline.nanosLeft(), TimeUnit.NANOSECONDS)) {
       throw new RpcException(StatusCode.DEADLINE_EXCEEDED, "context deadline exceeded");
@@ -79,7 +79,7 @@ final class SharedEndpoints implements AutoCloseable {
     return Optional.empty();
   }
 
-  /** A client that has only one address says what is wrong with it; one that may choose says that it has no choice. */
+  /** Returns grpc-go's message, which names the cause only for a client of a single member. */
   private String complaint() {
     if (lastFailure.isEmpty()) {
       return "context deadline exceeded";
@@ -120,7 +120,7 @@ final class SharedEndpoints implements AutoCloseable {
     }
   }
 
-  /** The connected endpoint cannot serve now: the next call uses another one, if there is any. */
+  /** Makes the next call use another endpoint, if there is one. */
   void avoid(Reached useless) {
     if (!choice.tryLock()) {
       return; // another thread is connecting, so it has left this endpoint already

@@ -8,7 +8,7 @@ import dev.keelson.etcdctl.terminal.Failure;
 import dev.keelson.etcdctl.v3.client.Rpcs;
 import dev.keelson.etcdctl.v3.session.Session;
 
-/** {@code alarm …}. */
+/** The {@code alarm} commands. */
 final class AlarmCommands {
   private AlarmCommands() {}
 
@@ -23,7 +23,7 @@ final class AlarmCommands {
     return session.ask(Rpcs.alarm(), AlarmRequest.newBuilder().setAction(AlarmAction.GET).build());
   }
 
-  /** Each alarm by itself: a member's disk may be full while another's data is damaged. */
+  /** Disarms each alarm separately, because a request names one member and one type. */
   static void disarm(Session session) throws InterruptedException {
     if (!session.words().isEmpty()) {
       throw Failure.badArguments("alarm disarm command accepts no arguments");

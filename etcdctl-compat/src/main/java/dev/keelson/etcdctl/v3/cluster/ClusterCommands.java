@@ -6,7 +6,7 @@ import dev.keelson.etcdctl.v3.session.Session;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The commands of this package. */
+/** Defines the commands that inspect and maintain a cluster. */
 public final class ClusterCommands {
   private static final Flag CLUSTER = Flag.truth("cluster", "run on all members instead of only --endpoints");
 

@@ -10,7 +10,7 @@ import dev.keelson.etcdctl.v3.client.Rpcs;
 import dev.keelson.etcdctl.v3.session.Session;
 import java.util.List;
 
-/** {@code defrag}: one endpoint after the other. */
+/** {@code defrag}: defragments one endpoint after the other. */
 final class DefragCommand {
   private DefragCommand() {}
 

@@ -10,7 +10,7 @@ import dev.keelson.etcdctl.v3.report.Report;
 import dev.keelson.etcdctl.v3.report.Text;
 import dev.keelson.etcdctl.v3.session.Session;
 
-/** {@code downgrade …}. */
+/** The {@code downgrade} commands. */
 final class DowngradeCommands {
   private DowngradeCommands() {}
 

@@ -6,7 +6,7 @@ import dev.keelson.etcdctl.v3.session.Session;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The endpoints for a command: those of the flag, or with {@code --cluster} the client URLs of all members. */
+/** Selects a command's endpoints: {@code --endpoints}, or with {@code --cluster} all members' client URLs. */
 final class Endpoints {
   private Endpoints() {}
 

@@ -9,7 +9,7 @@ import dev.keelson.etcdctl.v3.session.Session;
 import java.util.ArrayList;
 import org.jspecify.annotations.Nullable;
 
-/** {@code endpoint hashkv}. */
+/** {@code endpoint hashkv}: prints each endpoint's hash of its key history. */
 final class HashCommand {
   private HashCommand() {}
 

@@ -11,9 +11,9 @@ import dev.keelson.etcdctl.v3.report.Table;
 import dev.keelson.etcdctl.v3.report.Text;
 import java.util.List;
 
-/** Prints the hash of each member's history, which is equal on members that have applied the same. */
+/** Prints the hash of each member's history, which is equal on members at the same revision. */
 record HashReport(List<Entry> entries) implements Report {
-  /** One endpoint and what it said. */
+  /** One endpoint and its response. */
   record Entry(String endpoint, HashKVResponse answer) {
     List<String> row() {
       return List.of(endpoint, Integer.toUnsignedString(answer.getHash()));

@@ -18,8 +18,8 @@ import java.util.List;
 import java.util.concurrent.ArrayBlockingQueue;
 
 /**
- * {@code endpoint health}: executes a linearizable read on all endpoints at the same time, and prints them in the order
- * of their responses.
+ * {@code endpoint health}: executes a linearizable read on all endpoints on a virtual thread each, and prints the
+ * results in the order of their arrival.
  */
 final class HealthCommand {
   private static final RangeRequest PROBE =
@@ -63,7 +63,7 @@ final class HealthCommand {
     return new HealthReport.Entry(endpoint, error.isEmpty(), GoDuration.format(Duration.ofNanos(tookNanos)), error);
   }
 
-  /** Empty when all is well: also when it was refused for want of permission, since a quorum agreed on that. */
+  /** Returns the read's error, or an empty string. A denied read counts as healthy, because it needed a quorum. */
   private static String readError(Client client, Deadline deadline) throws InterruptedException {
     try {
       client.ask(Rpcs.range(), PROBE, deadline);
@@ -73,7 +73,7 @@ final class HealthCommand {
     }
   }
 
-  /** Empty when there is none. The texts are those of etcd 3.5. */
+  /** Returns the active alarms in etcd 3.5's wording, or an empty string. */
   private static String alarms(Client client, Deadline deadline) throws InterruptedException {
     try {
       var text = new StringBuilder();

@@ -6,7 +6,7 @@ import dev.keelson.etcdctl.v3.report.Fields;
 import dev.keelson.etcdctl.v3.report.Report;
 import dev.keelson.etcdctl.v3.report.Text;
 
-/** Prints the result of a change of members. */
+/** Prints the result of a membership change. */
 record MemberChangeReport(String change, long member, ResponseHeader header, Message message) implements Report {
   @Override
   public void simple(Text text) {
@@ -22,7 +22,7 @@ record MemberChangeReport(String change, long member, ResponseHeader header, Mes
     }
   }
 
-  /** Go's {@code %16x}. */
+  /** Formats like Go's {@code %16x}. */
   private static String padded(long id) {
     var digits = Long.toHexString(id);
     return " ".repeat(16 - digits.length()) + digits;

@@ -16,7 +16,7 @@ import dev.keelson.etcdctl.v3.session.Words;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** {@code member …}. */
+/** The {@code member} commands. */
 final class MemberCommands {
   private static final Flag PEERS = Flag.text("peer-urls", "",
       "URLs at which other members reach the member, comma-separated");

@@ -26,7 +26,7 @@ final class NewMember {
     out.println("ETCD_INITIAL_CLUSTER_STATE=\"existing\"");
   }
 
-  /** Asks the member that has added the new one. */
+  /** Returns the current member list, or that of the response if the new member is still missing from it. */
   private static List<Member> members(Session session, MemberAddResponse added) throws InterruptedException {
     var request = MemberListRequest.newBuilder().setLinearizable(true).build();
     var known = session.ask(Rpcs.memberList(), request).getMembersList();

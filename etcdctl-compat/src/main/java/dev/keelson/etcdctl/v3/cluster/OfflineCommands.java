@@ -11,8 +11,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Commands for files, which etcdctl had until etcd 3.5. {@code etcdutl} executes them, because loading that code would
- * slow down every start.
+ * Commands that work on data files, which etcdctl had until etcd 3.5. {@code etcdutl} executes them, because loading
+ * that code would slow down every start.
  */
 final class OfflineCommands {
   private static final List<Flag> RESTORE = List.of(
@@ -63,7 +63,7 @@ final class OfflineCommands {
     session.terminal().flush();
     var status = new Program(words, session.terminal()).run();
     if (!status.isSuccess() && !status.isSignaled()) {
-      throw Failure.silent(status.code()); // etcdutl has said why
+      throw Failure.silent(status.code()); // etcdutl has printed the error
     }
     status.requireSuccess();
   }

@@ -15,7 +15,7 @@ import java.util.List;
 
 /** Prints the status of members. */
 record StatusReport(List<Entry> entries) implements Report {
-  /** One endpoint and what it said. */
+  /** One endpoint and its response. */
   record Entry(String endpoint, StatusResponse status) {
     List<String> row() {
       return List.of(

@@ -10,7 +10,7 @@ import dev.keelson.etcdctl.v3.client.Rpcs;
 import dev.keelson.etcdctl.v3.session.Session;
 import java.util.List;
 
-/** {@code compaction}. Its output is the same in every format. */
+/** {@code compaction}: discards the history before a revision. Its output is the same in every format. */
 final class CompactionCommand {
   private CompactionCommand() {}
 

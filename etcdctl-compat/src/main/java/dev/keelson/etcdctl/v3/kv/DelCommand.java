@@ -9,7 +9,7 @@ import dev.keelson.etcdctl.v3.client.Rpcs;
 import dev.keelson.etcdctl.v3.session.Session;
 import java.util.List;
 
-/** {@code del}. */
+/** {@code del}: deletes a key or a range of keys. */
 final class DelCommand {
   static final List<Flag> FLAGS = List.of(
       Flag.truth("from-key", "delete <key> and all keys that sort after it"),

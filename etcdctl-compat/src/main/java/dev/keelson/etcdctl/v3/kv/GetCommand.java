@@ -18,7 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/** {@code get}. */
+/** {@code get}: reads a key or a range of keys. */
 final class GetCommand {
   static final List<Flag> FLAGS = List.of(
       Flag.text("consistency", "l", "read consistency: l (linearizable) or s (serializable, may be stale)"),

@@ -4,7 +4,7 @@ import dev.keelson.etcdctl.command.Command;
 import dev.keelson.etcdctl.v3.session.Session;
 import org.jspecify.annotations.Nullable;
 
-/** The commands of this package. */
+/** Looks up the commands that read and write keys. */
 public final class KeyCommands {
   private KeyCommands() {}
 

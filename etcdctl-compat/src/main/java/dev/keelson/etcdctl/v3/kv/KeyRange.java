@@ -3,9 +3,9 @@ package dev.keelson.etcdctl.v3.kv;
 import com.google.protobuf.ByteString;
 import dev.keelson.etcdctl.v3.session.Words;
 
-/** A key, and the end of the range as etcd encodes it if there is one. */
+/** A key and its {@code range_end}, which is empty for a single key. */
 public record KeyRange(ByteString key, ByteString end) {
-  /** As key it is below all others, as end it means that there is none. */
+  /** A NUL byte: the lowest key, or as {@code range_end} no upper bound. */
   private static final ByteString ZERO = ByteString.copyFrom(new byte[] {0});
 
   public static KeyRange one(String key) {
@@ -28,12 +28,12 @@ public record KeyRange(ByteString key, ByteString end) {
     return prefix.isEmpty() ? new KeyRange(ZERO, ZERO) : new KeyRange(prefix, afterPrefix(prefix));
   }
 
-  /** Whether this end means that there is none. */
+  /** Whether this {@code range_end} means no upper bound. */
   public static boolean isOpen(ByteString end) {
     return end.equals(ZERO);
   }
 
-  /** The prefix with its last octet raised by one; octets that cannot be raised are dropped before. */
+  /** Returns a prefix's {@code range_end}: drops trailing 0xff bytes, and increments the last byte. */
   private static ByteString afterPrefix(ByteString prefix) {
     for (var length = prefix.size(); length > 0; length--) {
       var last = prefix.byteAt(length - 1) & 0xff;

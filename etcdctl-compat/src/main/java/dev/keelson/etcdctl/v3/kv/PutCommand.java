@@ -15,7 +15,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;
 
-/** {@code put}. */
+/** {@code put}: sets a key. */
 final class PutCommand {
   private static final String NEEDS = "put command needs 1 argument and input from stdin or 2 arguments";
 
@@ -39,7 +39,7 @@ final class PutCommand {
     session.report(new PutReport(session.change(Rpcs.put(), request)));
   }
 
-  /** From words and flags; a missing value is read from {@code in}. */
+  /** Builds the request from the command line, and reads a missing value from {@code in}. */
   static PutRequest request(Arguments arguments, InputStream in) {
     var words = arguments.words();
     if (words.isEmpty()) {

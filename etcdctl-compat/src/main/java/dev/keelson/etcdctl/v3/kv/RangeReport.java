@@ -5,9 +5,7 @@ import dev.keelson.etcdctl.v3.report.Fields;
 import dev.keelson.etcdctl.v3.report.Report;
 import dev.keelson.etcdctl.v3.report.Text;
 
-/**
- * Prints the result of a get. Without values, their lines remain empty, so that scripts find keys on every other line.
- */
+/** Prints the result of a get. Omitted values leave empty lines, so scripts find a key on every other line. */
 public record RangeReport(RangeResponse message, boolean valuesOnly) implements Report {
   @Override
   public void simple(Text text) {

@@ -1,9 +1,10 @@
 /**
- * put, get, del, txn and compaction.
+ * The commands put, get, del, txn and compaction.
  *
- * <p>One class per command; {@link dev.keelson.etcdctl.v3.kv.KeyCommands} lists them. The main thread owns everything.
+ * <p>Start at {@link dev.keelson.etcdctl.v3.kv.KeyCommands}. Each command has its own class. The main thread owns
+ * everything.
  *
- * <p>Must not know: HTTP/2, what a format of output looks like.
+ * <p>Must not know: HTTP/2, the output formats.
  */
 @NullMarked
 package dev.keelson.etcdctl.v3.kv;

@@ -18,7 +18,7 @@ import dev.keelson.etcdctl.v3.session.Session;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The commands of this package. */
+/** The {@code lease} commands. */
 public final class LeaseCommands {
   private LeaseCommands() {}
 

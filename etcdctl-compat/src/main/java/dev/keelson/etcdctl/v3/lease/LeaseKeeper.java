@@ -11,7 +11,10 @@ import dev.keelson.etcdctl.v3.client.Rpcs;
 import java.time.Duration;
 import java.util.function.Consumer;
 
-/** Renews a lease three times per TTL, and continues after lost connections and changes of the leader. */
+/**
+ * Renews a lease three times per TTL, and continues after lost connections and leader changes. Only the thread that
+ * calls {@link #keep} uses an instance: the main thread, or "lease keeper" for a lock.
+ */
 public final class LeaseKeeper {
   /** How long etcd's client waits before it opens a new stream. */
   private static final Duration REOPEN_PAUSE = Duration.ofMillis(500);
@@ -19,10 +22,12 @@ public final class LeaseKeeper {
   private final Client client;
   private final long lease;
   private final Time time;
-  /** When the lease ends unless it is renewed. Owned by the thread that keeps it. */
+  /** When the lease expires unless it is renewed. */
   private Deadline expiry;
 
-  /** @param expiry when the lease ends, as far as that is known */
+  /**
+   * @param expiry when the lease expires, if that is known
+   */
   public LeaseKeeper(Client client, long lease, Deadline expiry, Time time) {
     this.client = client;
     this.lease = lease;
@@ -30,7 +35,7 @@ public final class LeaseKeeper {
     this.time = time;
   }
 
-  /** A single renewal; the answer's TTL is 0 when there is no such lease. */
+  /** Renews the lease once. The response's TTL is 0 if the lease does not exist. */
   public LeaseKeepAliveResponse once(Deadline deadline) throws RpcException, InterruptedException {
     var request = LeaseKeepAliveRequest.newBuilder().setID(lease).build();
     try (var call = client.open(Rpcs.leaseKeepAlive(), true, deadline)) {
@@ -43,7 +48,7 @@ public final class LeaseKeeper {
     }
   }
 
-  /** Ends with the lease, also if no server could be reached to renew it. {@code renewed} gets every response. */
+  /** Renews the lease until it is revoked or expires, and passes each response to {@code renewed}. */
   public void keep(Consumer<LeaseKeepAliveResponse> renewed) throws RpcException, InterruptedException {
     while (!expiry.hasPassed()) {
       try {
@@ -58,7 +63,7 @@ public final class LeaseKeeper {
     }
   }
 
-  /** Returns when the server says that there is no such lease any more. */
+  /** Returns when the server reports that the lease is gone. */
   private void keepOnOneStream(Consumer<LeaseKeepAliveResponse> renewed) throws RpcException, InterruptedException {
     var request = LeaseKeepAliveRequest.newBuilder().setID(lease).build();
     try (var call = client.open(Rpcs.leaseKeepAlive(), true, expiry)) {

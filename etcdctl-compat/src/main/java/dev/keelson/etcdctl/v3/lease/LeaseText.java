@@ -11,19 +11,19 @@ public final class LeaseText {
 
   private LeaseText() {}
 
-  /** Sixteen hexadecimal digits; a negative id has its sign before them, as Go prints it. */
+  /** Formats like Go's {@code %016x}, including the sign of a negative ID. */
   public static String id(long lease) {
     var digits = Long.toHexString(Math.abs(lease));
     var sign = lease < 0 ? "-" : "";
     return sign + "0".repeat(Math.max(0, DIGITS - digits.length() - sign.length())) + digits;
   }
 
-  /** The header's fields stand directly in the answer, because the client's structs embed it. */
+  /** Opens a JSON object with the header's fields inline, because the Go client's structs embed the header. */
   static GoJson open(GoJson json, ResponseHeader header) {
     return MessageJson.fields(json.openObject(), header);
   }
 
-  /** In the protobuf format such a struct is only its header. */
+  /** Returns the header, which is all that etcdctl prints of a lease response in the protobuf format. */
   static Message protobuf(ResponseHeader header) {
     return header;
   }

@@ -1,10 +1,10 @@
 /**
- * lease grant, revoke, timetolive, list and keep-alive.
+ * The commands lease grant, revoke, timetolive, list and keep-alive.
  *
- * <p>Enter at {@link dev.keelson.etcdctl.v3.lease.LeaseCommands}; {@link dev.keelson.etcdctl.v3.lease.LeaseKeeper}
- * keeps a lease alive for other commands too. The main thread owns everything.
+ * <p>Start at {@link dev.keelson.etcdctl.v3.lease.LeaseCommands}; {@link dev.keelson.etcdctl.v3.lease.LeaseKeeper}
+ * keeps a lease alive for other commands too. The commands run on the main thread.
  *
- * <p>Must not know: HTTP/2, what a format of output looks like.
+ * <p>Must not know: HTTP/2, the output formats.
  */
 @NullMarked
 package dev.keelson.etcdctl.v3.lease;

@@ -22,9 +22,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Copies all keys of one revision page by page, and then every later change. */
+/** Copies all keys of one revision page by page, and then every later change. Runs on the main thread. */
 final class Mirror {
-  /** Keys a page, as etcd's own mirror. */
+  /** The page size of etcd's own mirror. */
   private static final int PAGE_KEYS = 1_000;
 
   private final Client source;
@@ -45,7 +45,7 @@ final class Mirror {
     never = Deadline.never(time);
   }
 
-  /** Ends only when a cluster refuses to go on. */
+  /** Runs until a request fails. */
   void run(long fromRevision) throws RpcException, InterruptedException {
     var next = fromRevision > 0 ? fromRevision : copyAll() + 1;
     var range = KeyRange.prefix(prefixes.source());
@@ -54,7 +54,7 @@ final class Mirror {
     new Watching(source, wanted, time).follow(this::follow);
   }
 
-  /** The revision at which everything was copied. */
+  /** Copies all keys, and returns the revision at which they were read. */
   private long copyAll() throws RpcException, InterruptedException {
     var range = KeyRange.prefix(prefixes.source());
     var request = RangeRequest.newBuilder().setKey(range.key()).setRangeEnd(range.end()).setLimit(PAGE_KEYS);
@@ -78,7 +78,7 @@ final class Mirror {
     return PutRequest.newBuilder().setKey(prefixes.there(key)).setValue(value).build();
   }
 
-  /** What changed together here changes together there, unless it is too much for one transaction. */
+  /** Applies the events of each revision in one transaction, unless they exceed the limit of operations. */
   private boolean follow(WatchResponse response) throws InterruptedException {
     if (response.getCanceled()) {
       throw Failure.error(response.getCompactRevision() != 0

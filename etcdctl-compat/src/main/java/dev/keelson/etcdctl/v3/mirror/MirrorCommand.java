@@ -16,7 +16,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** {@code make-mirror}: prints the number of copied keys every half minute. */
+/** {@code make-mirror}: copies keys to another cluster, and prints their number every 30 seconds. */
 public final class MirrorCommand {
   private static final Duration COUNT_PERIOD = Duration.ofSeconds(30);
 

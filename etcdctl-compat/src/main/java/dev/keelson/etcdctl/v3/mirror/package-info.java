@@ -1,8 +1,8 @@
 /**
  * make-mirror: copies keys to another cluster and keeps them up to date.
  *
- * <p>Enter at {@link dev.keelson.etcdctl.v3.mirror.MirrorCommand}. One thread copies, another prints how much; they
- * share only the count.
+ * <p>Start at {@link dev.keelson.etcdctl.v3.mirror.MirrorCommand}. The main thread copies, and the thread "count"
+ * prints a shared counter.
  *
  * <p>Must not know: HTTP/2.
  */

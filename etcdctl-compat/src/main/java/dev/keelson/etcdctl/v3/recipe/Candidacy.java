@@ -29,9 +29,9 @@ import java.time.Duration;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** A candidate for a lock or election: its own key below the name, bound to a lease. */
+/** A candidate for a lock or election, whose key NAME/LEASE is bound to a lease. Only the main thread uses it. */
 final class Candidacy {
-  /** How long to try to delete our key, maybe with Java's first TLS handshake. Otherwise the lease expires. */
+  /** The timeout for deleting our key, which may include a cold TLS handshake. After it, the lease must expire. */
   private static final Duration RELEASE_PATIENCE = Duration.ofSeconds(15);
 
   private final Client client;
@@ -45,7 +45,7 @@ final class Candidacy {
   /** Our key, if it was the oldest as soon as it was created. */
   private @Nullable RangeResponse unopposed;
 
-  /** Gets a lease. */
+  /** Obtains a lease, and starts renewing it. */
   Candidacy(Session session, String name, long ttlSeconds) throws RpcException, InterruptedException {
     client = session.client();
     time = session.terminal().time();
@@ -56,7 +56,7 @@ final class Candidacy {
     lease = HeldLease.grant(client, ttlSeconds, time);
   }
 
-  /** The request for the key that has the lock or leads. */
+  /** Returns the request for the oldest key, whose owner holds the lock or leads. */
   static RangeRequest oldest(KeyRange name) {
     return RangeRequest.newBuilder()
         .setKey(name.key()).setRangeEnd(name.end())
@@ -78,7 +78,7 @@ final class Candidacy {
     if (inLine) {
       standInLine(value); // only reads the response that the C program got
     }
-    // A lease that was granted before Java started may have expired since. That only costs our place in the line.
+    // A lease that was granted before Java started may have expired since. That only costs our place in the queue.
     if (handover.holdsSignals() && !lease.awaitRenewal()) {
       inLine = false;
       unopposed = null;
@@ -97,7 +97,7 @@ final class Candidacy {
     return own();
   }
 
-  /** Puts our key unless it is there, from an attempt whose answer was lost. recipe.c sends the same request. */
+  /** Puts our key, unless an attempt whose response was lost has done so. recipe.c sends the same request. */
   private void standInLine(String value) throws RpcException, InterruptedException {
     var key = key();
     var absent = Compare.newBuilder()
@@ -117,7 +117,7 @@ final class Candidacy {
     }
   }
 
-  /** The youngest of those that are older than we are. */
+  /** Reads our predecessor, which is the newest key that is older than ours. */
   private RangeResponse oneBefore() throws RpcException, InterruptedException {
     return client.ask(Rpcs.range(), RangeRequest.newBuilder()
         .setKey(name.key())
@@ -135,7 +135,7 @@ final class Candidacy {
         response.getEventsList().stream().noneMatch(event -> event.getType() == Event.EventType.DELETE));
   }
 
-  /** Our key is missing if the lease expired while we waited: then another client may hold the lock. */
+  /** Reads our key. Throws if it has expired during the wait, because another client may then hold the lock. */
   private RangeResponse own() throws RpcException, InterruptedException {
     var answer = client.ask(Rpcs.range(), RangeRequest.newBuilder().setKey(key()).build(), never);
     if (answer.getKvsCount() == 0) {
@@ -144,7 +144,7 @@ final class Candidacy {
     return answer;
   }
 
-  /** Until the lease is lost. */
+  /** Blocks until the lease is lost. */
   void awaitLoss() throws InterruptedException {
     lease.awaitLoss();
   }

@@ -43,7 +43,7 @@ final class ElectCommand {
     }
   }
 
-  /** Until a signal, which counts as success. */
+  /** Prints leaders until a signal arrives, which counts as success. */
   private static void observe(Session session, String name) throws RpcException, InterruptedException {
     var client = session.client();
     try (var _ = Signals.interrupt(session.terminal())) {

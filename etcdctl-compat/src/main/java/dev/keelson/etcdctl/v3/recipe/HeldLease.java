@@ -11,7 +11,7 @@ import dev.keelson.etcdctl.v3.lease.LeaseKeeper;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 
-/** A lease that is renewed by a thread of its own. When that fails, waiting threads continue. */
+/** A lease that the thread "lease keeper" renews. Other threads can wait for its renewal or loss. */
 final class HeldLease {
   private final long id;
   private final CountDownLatch renewedOrLost = new CountDownLatch(1);
@@ -35,7 +35,7 @@ final class HeldLease {
     try {
       keeper.keep(_ -> renewedOrLost.countDown());
     } catch (RpcException gone) {
-      // However it ended, waiting threads are notified below.
+      // The finally block wakes the waiting threads.
       return;
     } catch (InterruptedException ended) {
       Thread.currentThread().interrupt();
@@ -55,7 +55,7 @@ final class HeldLease {
     return lost.getCount() > 0;
   }
 
-  /** Until the lease is lost. */
+  /** Blocks until the lease is lost. */
   void awaitLoss() throws InterruptedException {
     lost.await();
   }

@@ -11,7 +11,7 @@ import dev.keelson.etcdctl.v3.session.Words;
 import java.util.List;
 import java.util.function.Supplier;
 
-/** {@code lock}: holds a lock while a command runs, or until a signal ends it. */
+/** {@code lock}: holds a lock while a command runs, or until SIGINT or SIGTERM. */
 final class LockCommand {
   private static final String CANCELED = "context canceled";
 
@@ -93,7 +93,7 @@ final class LockCommand {
     try {
       candidacy.release();
     } catch (RpcException unreachable) {
-      // The lease will run out, and the key with it.
+      // The key disappears when the lease expires.
       return;
     }
   }

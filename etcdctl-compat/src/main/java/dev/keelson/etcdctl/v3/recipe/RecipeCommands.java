@@ -6,7 +6,7 @@ import dev.keelson.etcdctl.v3.session.Session;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The commands of this package. */
+/** Defines the commands {@code lock} and {@code elect}. */
 public final class RecipeCommands {
   private RecipeCommands() {}
 

@@ -11,8 +11,8 @@ import java.nio.channels.FileChannel;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Turns SIGINT and SIGTERM into an interrupt of the command's thread. After {@link #close} they have no effect, as in
- * Go's program: the lock is still held until its command has exited, and it is released.
+ * Turns SIGINT and SIGTERM into an interrupt of the main thread, from the thread "signals". After {@link #close},
+ * signals are ignored, as by etcd's etcdctl, so a lock is held until its command exits.
  */
 final class Signals implements AutoCloseable {
   /** The size of {@code struct signalfd_siginfo}. */
@@ -54,7 +54,7 @@ final class Signals implements AutoCloseable {
     }
   }
 
-  /** Java would exit after this hook. The command's thread halts it instead, with the command's exit code. */
+  /** Blocks the shutdown hook, so that the main thread can halt the JVM with the command's exit code. */
   private void delayExit() {
     deliver();
     try {

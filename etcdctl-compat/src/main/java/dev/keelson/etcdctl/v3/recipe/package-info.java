@@ -1,8 +1,10 @@
 /**
- * lock and elect: built from transactions, leases and watches, as in etcd's own client. The owner of the oldest key
- * below a name has the lock or leads; each candidate only waits for the one before it.
+ * The commands lock and elect, built from transactions, leases and watches, as in etcd's own client. The owner of the
+ * oldest key below a name has the lock or leads; each candidate only waits for the one before it.
  *
- * <p>Enter at {@link dev.keelson.etcdctl.v3.recipe.RecipeCommands}.
+ * <p>Start at {@link dev.keelson.etcdctl.v3.recipe.RecipeCommands}. The main thread runs the command, one thread renews
+ * the lease, and one waits for signals. If a lock is free, the C program usually holds it without Java
+ * ({@code hold.c}).
  *
  * <p>Must not know: HTTP/2.
  */

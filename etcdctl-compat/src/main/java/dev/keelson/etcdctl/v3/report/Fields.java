@@ -6,7 +6,7 @@ import dev.keelson.api.proto.mvcc.KeyValue;
 import dev.keelson.base.GoQuote;
 import dev.keelson.etcdctl.terminal.Output;
 
-/** The format {@code fields}: one field per line. */
+/** Writes the format {@code fields}, with one field per line. */
 public final class Fields {
   private final Output out;
 
@@ -52,7 +52,7 @@ public final class Fields {
     return this;
   }
 
-  /** Between things of a list. */
+  /** Prints the empty line between the items of a list. */
   public Fields gap() {
     out.print("\n");
     return this;

@@ -10,9 +10,9 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * JSON as Go's {@code encoding/json} makes it of etcd's message structs: fields under their protobuf names in the order
- * of their declaration, absent where they have their default, numbers as numbers, bytes in base64, enums as numbers,
- * and a union as {@code "Union":{"TheField":…}}. This is not protobuf's own JSON.
+ * Writes etcd's messages as Go's {@code encoding/json} does, which differs from protobuf's JSON mapping. Fields have
+ * their protobuf names and order, and defaults are omitted. Bytes are in base64, enums are numbers, and a oneof becomes
+ * {@code "Union":{"TheField":…}}.
  */
 public final class MessageJson {
   private MessageJson() {}
@@ -39,7 +39,7 @@ public final class MessageJson {
     return json;
   }
 
-  /** Unions of plain values have a name in their structs' tags; those of messages have none. */
+  /** Whether a oneof's field keeps its protobuf name. In Go, only those that are not messages have a JSON tag. */
   private static boolean isPlain(FieldDescriptor field) {
     return field.getJavaType() != FieldDescriptor.JavaType.MESSAGE;
   }

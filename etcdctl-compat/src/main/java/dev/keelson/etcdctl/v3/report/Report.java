@@ -9,14 +9,14 @@ public interface Report {
 
   void fields(Fields fields);
 
-  /** What the server said: JSON and protobuf show it as it is. */
+  /** Returns the server's response, which the formats JSON and protobuf print unchanged. */
   Message message();
 
   default void json(GoJson json) {
     MessageJson.write(json, message());
   }
 
-  /** Where there is no table, the format is refused. */
+  /** Returns the response as a table. By default, this format is rejected. */
   default Table table() {
     throw Reporter.unsupported("table");
   }

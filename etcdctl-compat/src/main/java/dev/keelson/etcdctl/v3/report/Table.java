@@ -4,14 +4,13 @@ import dev.keelson.etcdctl.terminal.Output;
 import java.util.List;
 import java.util.Locale;
 
-/** Prints a table with ASCII borders: centred titles, and columns aligned to the left or right. */
+/** Prints a table with ASCII borders: centred titles, and right-aligned cells. */
 public record Table(List<String> titles, List<List<String>> rows) {
   public Table {
     titles = List.copyOf(titles);
     rows = rows.stream().map(List::copyOf).toList();
   }
 
-  /** With its frame. */
   public void print(Output out) {
     var rule = new StringBuilder("+");
     var head = new StringBuilder("|");

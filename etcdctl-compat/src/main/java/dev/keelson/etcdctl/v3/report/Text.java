@@ -4,7 +4,7 @@ import com.google.protobuf.ByteString;
 import dev.keelson.api.proto.mvcc.KeyValue;
 import dev.keelson.etcdctl.terminal.Output;
 
-/** The format {@code simple}, for people and pipes. */
+/** Writes the default output format, {@code simple}. */
 public final class Text {
   private final Output out;
   private final boolean hex;

@@ -49,7 +49,7 @@ final class EnvironmentFlags {
     return new Arguments(Map.copyOf(values), said.said(), said.words(), said.dashes());
   }
 
-  /** For {@code --debug}: every flag under its variable's name. */
+  /** Prints every flag under its variable's name, for {@code --debug}. */
   void show(Arguments arguments) {
     // The token is a secret, and is not in the output of etcdctl 3.4.
     var shown = GlobalFlags.ALL.stream().filter(flag -> !flag.name().equals("auth-jwt-token"));

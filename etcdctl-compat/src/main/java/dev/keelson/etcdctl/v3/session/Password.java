@@ -12,7 +12,7 @@ public final class Password {
     this.terminal = terminal;
   }
 
-  /** Empty when there is nothing to read. */
+  /** Prompts for a password, and returns an empty string at the end of the input. */
   public String ask(String prompt) throws InterruptedException {
     terminal.out().print(prompt);
     terminal.out().flush();
@@ -26,17 +26,17 @@ public final class Password {
     }
   }
 
-  /** As it comes, for scripts. */
+  /** Reads a password without a prompt, for scripts. */
   public String line() {
     return new Lines(terminal.in()).next().orElse("").strip();
   }
 
-  /** Error messages about a missing terminal are written to our own error output. */
+  /** Runs stty, which prints its own error if there is no terminal. */
   private static void echo(String how) throws InterruptedException {
     try {
       new ProcessBuilder("stty", how).inheritIO().start().waitFor();
     } catch (IOException missing) {
-      // Without stty the password is seen as it is typed; it works all the same.
+      // Without stty, the password is visible while it is typed.
       return;
     }
   }

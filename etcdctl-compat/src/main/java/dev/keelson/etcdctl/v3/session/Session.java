@@ -26,7 +26,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One run of a command. The client and the reporter are created on first use, because etcdctl checks the environment
- * and {@code --write-out} only then, so errors in the arguments are reported first.
+ * and {@code --write-out} only then, so errors in the arguments are reported first. The main thread owns it; other
+ * threads use it only after {@link #client} has been called.
  */
 public final class Session implements AutoCloseable {
   private final Terminal terminal;
@@ -109,7 +110,7 @@ public final class Session implements AutoCloseable {
     }
   }
 
-  /** Those of the domain, if there is one and it has any; else those of the flag. */
+  /** Returns the endpoints from the SRV records of --discovery-srv, or else from --endpoints. */
   private List<String> endpoints() {
     var domain = arguments.text("discovery-srv");
     if (domain.isEmpty()) {
@@ -149,7 +150,6 @@ public final class Session implements AutoCloseable {
     return bytes > 0 ? (int) Math.min(bytes, Integer.MAX_VALUE) : Integer.MAX_VALUE;
   }
 
-  /** What the flags name for TLS. */
   public TlsFiles tlsFiles() {
     return new TlsFiles(arguments.text("cacert"), arguments.text("cert"), arguments.text("key"),
         arguments.truth("insecure-skip-tls-verify"),
@@ -158,7 +158,7 @@ public final class Session implements AutoCloseable {
 
   private Security security() {
     var files = tlsFiles();
-    if (!handover().isUnary()) { // else the files have worked, and reading them takes longer than the rest
+    if (!handover().isUnary()) { // otherwise the C program has used the files, and checking them is slow
       files.complaint().ifPresent(complaint -> {
         throw Failure.badArguments(complaint);
       });
@@ -166,7 +166,7 @@ public final class Session implements AutoCloseable {
     return new Security(files, arguments.truth("insecure-transport"));
   }
 
-  /** Who two flags say that we are; a missing password is asked for. */
+  /** Returns the credentials from these two flags, and prompts for a missing password. */
   public ClientSettings.Login login(String userFlag, String passwordFlag) throws InterruptedException {
     var user = arguments.text(userFlag);
     var password = arguments.text(passwordFlag);
@@ -180,7 +180,7 @@ public final class Session implements AutoCloseable {
     return new ClientSettings.Login(user.substring(0, colon), user.substring(colon + 1));
   }
 
-  /** What {@code --write-out} says. */
+  /** Returns the value of {@code --write-out}. */
   public String format() {
     settle();
     return arguments.text("write-out");
@@ -198,13 +198,13 @@ public final class Session implements AutoCloseable {
     reporter().print(report);
   }
 
-  /** When {@code --command-timeout} will have passed. */
+  /** Returns a deadline that is {@code --command-timeout} from now. */
   public Deadline deadline() {
     settle();
     return Deadline.after(arguments.duration("command-timeout"), terminal.time());
   }
 
-  /** Asks what may be asked again at another endpoint. */
+  /** Sends a request that is safe to retry at another endpoint. */
   public <Q extends MessageLite, A extends MessageLite> A ask(Rpc<Q, A> rpc, Q request) throws InterruptedException {
     try {
       return client().ask(rpc, request, deadline());
@@ -213,7 +213,7 @@ public final class Session implements AutoCloseable {
     }
   }
 
-  /** Asks for a change. */
+  /** Sends a request that must not be repeated. */
   public <Q extends MessageLite, A extends MessageLite> A change(Rpc<Q, A> rpc, Q request)
       throws InterruptedException {
     try {

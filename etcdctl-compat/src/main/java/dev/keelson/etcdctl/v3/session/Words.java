@@ -10,17 +10,17 @@ import dev.keelson.etcdctl.terminal.Failure;
 public final class Words {
   private Words() {}
 
-  /** A key or a value, to the octet. */
+  /** Returns the exact bytes of an argument, even if they are not valid UTF-8. */
   public static ByteString bytes(String text) {
     return ByteString.copyFrom(Octets.of(text));
   }
 
-  /** The other way, for output. */
+  /** Converts bytes to text for output, without loss. */
   public static String text(ByteString bytes) {
     return Octets.text(bytes.toByteArray());
   }
 
-  /** The id of a member, as hexadecimal digits. */
+  /** Parses a hexadecimal member ID. */
   public static long member(String text) {
     try {
       return GoNumber.parseUnsigned(text, 16);

@@ -1,7 +1,7 @@
 /**
  * One run of a command: its flags and environment, its client and its reporter.
  *
- * <p>Enter at {@link dev.keelson.etcdctl.v3.session.Session}, which every command gets. The main thread owns it.
+ * <p>Start at {@link dev.keelson.etcdctl.v3.session.Session}, which every command gets. The main thread owns it.
  *
  * <p>Must not know: which commands there are.
  */

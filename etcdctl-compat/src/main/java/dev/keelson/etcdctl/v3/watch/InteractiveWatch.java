@@ -12,7 +12,10 @@ import dev.keelson.etcdctl.v3.session.Session;
 import java.util.ArrayList;
 import java.util.List;
 
-/** {@code watch -i}: reads lines that start watches or request their progress, until the input ends. */
+/**
+ * {@code watch -i}: reads lines that start watches or request their progress, until the input ends. The main thread
+ * reads, and each watch has a virtual thread.
+ */
 final class InteractiveWatch {
   private final Session session;
   private final WatchEnvironment environment;

@@ -2,11 +2,11 @@ package dev.keelson.etcdctl.v3.watch;
 
 import java.util.concurrent.locks.ReentrantLock;
 
-/** Lets one watch at a time print, so that their output is not mixed. */
+/** Lets one watch at a time print, so that their output is not mixed. Thread-safe. */
 final class SharedScreen {
   private final ReentrantLock lock = new ReentrantLock();
 
-  /** What is printed in one go. */
+  /** Output that must not be interleaved with other output. */
   interface Saying {
     void say() throws InterruptedException;
   }

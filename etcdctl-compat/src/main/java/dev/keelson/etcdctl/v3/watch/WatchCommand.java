@@ -7,7 +7,7 @@ import dev.keelson.etcdctl.terminal.Failure;
 import dev.keelson.etcdctl.v3.session.Session;
 import java.util.List;
 
-/** {@code watch}. */
+/** {@code watch}: prints changes to keys, and optionally runs a command for each. */
 public final class WatchCommand {
   static final List<Flag> FLAGS = List.of(
       Flag.truth("interactive", "read watch and progress commands from stdin").letter('i'),

@@ -6,7 +6,7 @@ import dev.keelson.etcdctl.v3.client.ErrorText;
 import dev.keelson.etcdctl.v3.session.Session;
 import java.util.List;
 
-/** Prints the events of a watch, and runs a command for each. */
+/** Prints the events of a watch, and runs a command for each, on the watch's thread. */
 final class WatchPrinter {
   private static final String COMPACTED = "etcdserver: mvcc: required revision has been compacted";
 
@@ -20,7 +20,7 @@ final class WatchPrinter {
     this.execute = List.copyOf(execute);
   }
 
-  /** Until the watch has ended. */
+  /** Prints events until the watch ends. */
   void follow(Watching watching) throws InterruptedException {
     try {
       watching.follow(this::received);

@@ -32,7 +32,7 @@ record WatchReport(WatchResponse message) implements Report {
     }
   }
 
-  /** The client's own struct, not the server's message. */
+  /** Writes the Go client's struct, which differs from the server's message. */
   @Override
   public void json(GoJson json) {
     MessageJson.write(json.openObject().name("Header"), message.getHeader());

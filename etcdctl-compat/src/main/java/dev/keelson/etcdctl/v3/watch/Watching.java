@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A watch that survives lost connections: a new stream continues after the last revision received, so no event is lost
- * or repeated.
+ * or repeated. One thread calls {@link #follow}, and any thread may call {@link #requestProgress}.
  */
 public final class Watching {
   private static final Duration REOPEN_PAUSE = Duration.ofMillis(100);
@@ -35,7 +35,7 @@ public final class Watching {
   /** Where the next stream has to begin; 0 means now. Owned by the thread that follows. */
   private long next;
 
-  /** One that also outlives the loss of the leader. */
+  /** Creates a watch that also survives the loss of the leader. */
   public Watching(Client client, WatchCreateRequest wanted, Time time) {
     this(client, wanted, false, time);
   }
@@ -55,7 +55,7 @@ public final class Watching {
     boolean received(WatchResponse response) throws InterruptedException;
   }
 
-  /** Returns when the listener has had enough, or the server has cancelled the watch. */
+  /** Returns when the listener returns false, or the server has cancelled the watch. */
   public void follow(Listener listener) throws RpcException, InterruptedException {
     var _ = Wait.forever().every(REOPEN_PAUSE).on(time).until(() -> {
       try {
@@ -76,7 +76,7 @@ public final class Watching {
     };
   }
 
-  /** Whether to go on with another stream. */
+  /** Reads one stream to its end, and returns whether to open another. */
   private boolean followOneStream(Listener listener) throws RpcException, InterruptedException {
     try (var call = client.open(Rpcs.watch(), true, never)) {
       var request = wanted.toBuilder().setStartRevision(next);

@@ -1,7 +1,7 @@
 /**
  * watch: prints events as they happen, or passes them to a command.
  *
- * <p>Enter at {@link dev.keelson.etcdctl.v3.watch.WatchCommand}. {@link dev.keelson.etcdctl.v3.watch.Watching} watches
+ * <p>Start at {@link dev.keelson.etcdctl.v3.watch.WatchCommand}. {@link dev.keelson.etcdctl.v3.watch.Watching} watches
  * one range of keys across lost connections, for other commands too. Each watch of an interactive session has a thread;
  * they share the terminal through {@code SharedScreen}.
  *
