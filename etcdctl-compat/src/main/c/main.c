@@ -8,7 +8,7 @@
 #include <unistd.h>
 
 /* The timeout for requests that Java can repeat with its own, longer timeout. */
-enum { PATIENCE_MS = 1000 };
+enum { REPEATABLE_TIMEOUT_MS = 1000 };
 /* Enough to record any error response to a command whose success this program prints. */
 enum { RECORD_BYTES_MAX = 48 << 10 };
 
@@ -27,7 +27,7 @@ static bool reach(void) {
 /* Returns only on success. Otherwise it hands over, and Java repeats the request. */
 struct bytes ask_repeatable(const char *method, struct bytes request) {
   struct bytes answer;
-  set_timer(PATIENCE_MS);
+  set_timer(REPEATABLE_TIMEOUT_MS);
   if (!ask(method, request, &answer)) {
     hand_over();
   }
@@ -108,7 +108,7 @@ int main(int count, char **arguments) {
   record_up_to(SIZE_MAX);
   catch_alarm();
   int64_t begin_ns = now_ns();
-  set_timer(line.dial_ms < PATIENCE_MS ? line.dial_ms : PATIENCE_MS);
+  set_timer(line.dial_ms < REPEATABLE_TIMEOUT_MS ? line.dial_ms : REPEATABLE_TIMEOUT_MS);
   if (!reach()) {
     hand_over();
   }
@@ -119,7 +119,7 @@ int main(int count, char **arguments) {
     case HEALTH: check_health(message, begin_ns); channel_close(); break;
     case WATCH: watch(message); hand_over();
     case LOCK:
-    case ELECT: stand_in_line(ask_repeatable(line.method, message)); break;
+    case ELECT: become_candidate(ask_repeatable(line.method, message)); break;
     case RENEW: ask_repeatable(line.method, message); hand_over(); /* so that the lease lasts until Java renews it */
     default: run_unary(message);
   }

@@ -7,11 +7,11 @@
 #include <unistd.h>
 
 /* The exit code that a shell reports for SIGPIPE. */
-enum { NOBODY_READS = 128 + 13 };
+enum { EXIT_SIGPIPE = 128 + 13 };
 
 static void fail_output(void) {
   if (errno == EPIPE) {
-    _exit(NOBODY_READS);
+    _exit(EXIT_SIGPIPE);
   }
   fprintf(stderr, "Error: failed to write the output: %s\n", strerror(errno));
   _exit(1);

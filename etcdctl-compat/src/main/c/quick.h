@@ -101,7 +101,7 @@ struct bytes read_input(enum until until);
 
 /* recipe.c, hold.c, spawn.c, watch.c */
 void put_recipe(void);
-void stand_in_line(struct bytes first_answer);
+void become_candidate(struct bytes first_answer);
 void hold(struct bytes granted, struct bytes pair, uint64_t revision);
 int start_command(struct bytes key, uint64_t revision); /* returns the process ID */
 void put_watch(void);

@@ -72,7 +72,7 @@ static struct bytes candidacy(struct bytes key, int64_t lease) {
 }
 
 /* The first response is a lease, or the leader for --listen. As in Go, signals kill the process until it arrives. */
-void stand_in_line(struct bytes first_answer) {
+void become_candidate(struct bytes first_answer) {
   note_call(line.method);
   hold_signals();
   uint64_t lease = find_field(first_answer, 2).value;

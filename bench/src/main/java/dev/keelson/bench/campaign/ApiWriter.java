@@ -18,7 +18,7 @@ final class ApiWriter {
   ApiWriter(Machines machines, RecordFiles files) throws IOException, InterruptedException {
     this.machines = machines;
     this.files = files;
-    token = machines.kubectl(Machines.PATIENCE, "create", "token", "default", "--duration=48h").check().strip();
+    token = machines.kubectl(Machines.TIMEOUT, "create", "token", "default", "--duration=48h").check().strip();
   }
 
   void write(String address) throws IOException, InterruptedException {

@@ -40,7 +40,7 @@ public record Campaign(Plan plan, Limits limits, Path deb, Path directory, Repor
       return false;
     }
     if (judge(kept, limits, report) && isComplete) {
-      Machines.run(Machines.PATIENCE, List.of("rm", "-r", "--", directory.toString())).check();
+      Machines.run(Machines.TIMEOUT, List.of("rm", "-r", "--", directory.toString())).check();
       return true;
     }
     report.document().accept("The plan, the records and the journals are in " + kept);

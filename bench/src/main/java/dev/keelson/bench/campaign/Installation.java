@@ -26,11 +26,11 @@ record Installation(Machines machines, Progress progress, Map<String, String> en
     if (plan.has(Kind.UPGRADE)) {
       share.add("upgrade");
     }
-    Machines.run(Machines.PATIENCE, share).check();
+    Machines.run(Machines.TIMEOUT, share).check();
     prepareTemplate();
     for (int machine : Machines.ALL) {
       Files.createDirectories(machines.disk(machine).resolveSibling(""));
-      Machines.run(Machines.PATIENCE,
+      Machines.run(Machines.TIMEOUT,
           List.of("cp", "--sparse=always", machines.disk(TEMPLATE).toString(), machines.disk(machine).toString()))
           .check();
       machines.control("up", machine);
@@ -38,8 +38,8 @@ record Installation(Machines machines, Progress progress, Map<String, String> en
     Files.delete(machines.disk(TEMPLATE));
     join(plan.witness());
     progress.say("starting the applications");
-    machines.kubectl(Machines.PATIENCE, "wait", "--for=condition=Ready", "--timeout=10m", "nodes", "--all").check();
-    machines.kubectl(Machines.PATIENCE, "apply", "-f", machines.share().resolve("campaign.yaml").toString()).check();
+    machines.kubectl(Machines.TIMEOUT, "wait", "--for=condition=Ready", "--timeout=10m", "nodes", "--all").check();
+    machines.kubectl(Machines.TIMEOUT, "apply", "-f", machines.share().resolve("campaign.yaml").toString()).check();
   }
 
   private void prepareTemplate() throws IOException, InterruptedException {

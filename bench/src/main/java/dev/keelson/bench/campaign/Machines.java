@@ -14,7 +14,7 @@ import java.util.concurrent.TimeUnit;
 record Machines(Path directory) {
   static final List<Integer> ALL = List.of(1, 2, 3);
   static final String SCRIPT = "acceptance/scripts/machines/namespaces.sh";
-  static final Duration PATIENCE = Duration.ofMinutes(15);
+  static final Duration TIMEOUT = Duration.ofMinutes(15);
 
   /** The result of a command. The exit code is -1 if it timed out and was killed. */
   record Ran(String command, int exit, String out, String err) {
@@ -47,11 +47,11 @@ record Machines(Path directory) {
   }
 
   void control(Object... words) throws IOException, InterruptedException {
-    run(PATIENCE, script(words)).check();
+    run(TIMEOUT, script(words)).check();
   }
 
   String on(int machine, String commands) throws IOException, InterruptedException {
-    return tryOn(machine, PATIENCE, commands).check();
+    return tryOn(machine, TIMEOUT, commands).check();
   }
 
   Ran tryOn(int machine, Duration limit, String commands) throws IOException, InterruptedException {

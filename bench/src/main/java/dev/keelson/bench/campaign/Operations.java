@@ -14,7 +14,7 @@ record Operations(Machines machines, Timeline timeline, Progress progress) {
   private static final Duration ATTEMPT = Duration.ofSeconds(20);
   private static final Duration RESTART = Duration.ofSeconds(90);
   /** The time for an operation to complete once the faults have ended. */
-  private static final long PATIENCE = 300_000;
+  private static final long LIMIT_MILLIS = 300_000;
 
   /** Waits only briefly for health, so that servers are also restarted during a fault. */
   private static final String RESTART_SERVER = """
@@ -74,7 +74,7 @@ record Operations(Machines machines, Timeline timeline, Progress progress) {
 
   /** The manual says to run the command again if an upgrade has stopped or was refused. */
   private void upgrade(CountDownLatch faults) throws IOException, InterruptedException {
-    var first = machines.tryOn(1, Duration.ofMillis(2 * PATIENCE), "keelson upgrade /mnt/next.deb");
+    var first = machines.tryOn(1, Duration.ofMillis(2 * LIMIT_MILLIS), "keelson upgrade /mnt/next.deb");
     progress.say("  keelson upgrade exited with " + first.exit() + " " + lastError(first));
     faults.await();
     var upgraded = "[[ $(dpkg-query -W -f '${Version}' keelson) == 99.0.0 ]]";
@@ -82,14 +82,14 @@ record Operations(Machines machines, Timeline timeline, Progress progress) {
       insist(faults, () -> {
         if (!first.succeeded() && !machines.tryOn(machine, ATTEMPT, upgraded).succeeded()) {
           var again =
-              machines.tryOn(1, Duration.ofMillis(PATIENCE), "keelson upgrade || keelson upgrade /mnt/next.deb");
+              machines.tryOn(1, Duration.ofMillis(LIMIT_MILLIS), "keelson upgrade || keelson upgrade /mnt/next.deb");
           progress.say("  keelson upgrade, repeated, exited with " + again.exit() + " " + lastError(again));
         }
         return machines.tryOn(machine, ATTEMPT, upgraded);
       });
     }
     // This command returns when the last machine is healthy, and no upgrade runs any more.
-    var _ = machines.tryOn(1, Duration.ofMillis(PATIENCE), "keelson upgrade");
+    var _ = machines.tryOn(1, Duration.ofMillis(LIMIT_MILLIS), "keelson upgrade");
   }
 
   private static String lastError(Ran ran) {
@@ -97,10 +97,10 @@ record Operations(Machines machines, Timeline timeline, Progress progress) {
   }
 
   private static void insist(CountDownLatch faults, Command command) throws IOException, InterruptedException {
-    long deadline = CLOCK.millis() + PATIENCE;
+    long deadline = CLOCK.millis() + LIMIT_MILLIS;
     for (var ran = command.run(); !ran.succeeded(); ran = command.run()) {
       if (faults.getCount() > 0) {
-        deadline = CLOCK.millis() + PATIENCE;
+        deadline = CLOCK.millis() + LIMIT_MILLIS;
       } else if (CLOCK.millis() > deadline) {
         var _ = ran.check();
       }

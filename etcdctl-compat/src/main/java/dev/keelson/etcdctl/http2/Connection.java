@@ -35,7 +35,7 @@ public final class Connection implements Closeable {
     var connection = new Connection(socket, socket.getOutputStream());
     connection.writer.preface();
     var reader = connection.reader(socket.getInputStream());
-    reader.sendPreface();
+    reader.readPreface();
     socket.setSoTimeout(0); // before the reader starts, because a read keeps the timeout with which it began
     Threads.startPlatform("http2 reader", () -> reader.run(connection));
     return connection;
@@ -53,7 +53,7 @@ public final class Connection implements Closeable {
       exchanges.add(connection.start(List.of(), new Mailbox(Integer.MAX_VALUE))); // nobody reads until the end
     }
     var reader = connection.reader(received);
-    reader.sendPreface();
+    reader.readPreface();
     reader.run(connection);
     return exchanges;
   }

@@ -32,7 +32,7 @@ final class ConnectionReader {
   /**
    * Must be called before {@link #run}: reads the server's first frame, which contains its settings (RFC 9113 §3.4).
    */
-  void sendPreface() throws IOException {
+  void readPreface() throws IOException {
     var first = frames.read();
     if (first.type() != Frame.SETTINGS || first.has(Frame.ACK)) {
       throw new IOException("the server does not speak HTTP/2");

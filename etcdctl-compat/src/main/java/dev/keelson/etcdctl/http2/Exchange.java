@@ -47,12 +47,12 @@ public final class Exchange {
   public @Nullable Arrival receive(Deadline deadline) throws InterruptedException {
     var arrival = mailbox.take(deadline);
     if (arrival instanceof Arrival.Data data && !data.last()) {
-      giveBack(data.cost());
+      replenishWindow(data.cost());
     }
     return arrival;
   }
 
-  private void giveBack(int bytes) {
+  private void replenishWindow(int bytes) {
     taken += bytes;
     if (taken < Http2Limits.RECEIVE_WINDOW_BYTES / 2) {
       return;

@@ -56,7 +56,7 @@ final class Help {
 
   private static void options(StringBuilder text, List<Flag> flags) {
     for (var flag : flags) {
-      if (flag.help().equals(Flag.UNSUNG)) {
+      if (flag.help().equals(Flag.HIDDEN)) {
         continue;
       }
       var written = new StringBuilder();

@@ -15,8 +15,8 @@ public final class GlobalFlags {
 
   public static final List<Flag> FLAGS = List.of(
       Flag.text("endpoints", "", "comma-separated client URLs (default: 127.0.0.1, ports 2379 and 4001)"),
-      Flag.text("endpoint", "", Flag.UNSUNG),
-      Flag.text("peers C", "", Flag.UNSUNG),
+      Flag.text("endpoint", "", Flag.HIDDEN),
+      Flag.text("peers C", "", Flag.HIDDEN),
       Flag.truth("no-sync", "use the endpoints as given, without fetching the member list"),
       Flag.text("output o", "simple", "output format: simple, extended or json"),
       Flag.text("username u", "", "user[:password]; prompts for the password if it is omitted"),
@@ -25,8 +25,8 @@ public final class GlobalFlags {
       Flag.text("cert-file", "", "TLS client certificate file"),
       Flag.text("key-file", "", "private key file for --cert-file"),
       Flag.text("ca-file", "", "CA certificate file for verifying servers"),
-      Flag.text("discovery-srv D", "", Flag.UNSUNG),
-      Flag.truth("insecure-discovery", Flag.UNSUNG),
+      Flag.text("discovery-srv D", "", Flag.HIDDEN),
+      Flag.truth("insecure-discovery", Flag.HIDDEN),
       Flag.truth("debug", "print each request as a curl command"),
       Flag.truth("version v", "print the version"),
       Flag.truth("help h", "print this help"));
@@ -52,7 +52,7 @@ public final class GlobalFlags {
   }
 
   /** Whether members from SRV records are trusted without a certificate for the domain. */
-  boolean believesRecords() {
+  boolean isInsecureDiscovery() {
     return flags.truth("insecure-discovery") || !environment.getOrDefault("ETCDCTL_INSECURE_DISCOVERY", "").isEmpty();
   }
 

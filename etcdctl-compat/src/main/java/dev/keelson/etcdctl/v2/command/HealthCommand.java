@@ -54,7 +54,7 @@ final class HealthCommand {
     var members = members(session);
     int well = 0;
     for (var member : members) {
-      well += isWell(session, member) ? 1 : 0;
+      well += isHealthy(session, member) ? 1 : 0;
     }
     if (well == members.size()) {
       session.print("cluster is healthy");
@@ -74,14 +74,14 @@ final class HealthCommand {
   }
 
   /** The first client URL that responds decides whether the member is healthy. */
-  private static boolean isWell(Session session, Member member) {
+  private static boolean isHealthy(Session session, Member member) {
     if (member.clientUrls().isEmpty()) {
       session.print("member " + member.id() + " is unreachable: no available published client urls");
       return false;
     }
     for (var url : member.clientUrls()) {
       try {
-        boolean well = saysItIsWell(session, url);
+        boolean well = reportsHealthy(session, url);
         session.print("member " + member.id() + (well
             ? " is healthy: got healthy result from "
             : " is unhealthy: got unhealthy result from ") + url);
@@ -99,7 +99,7 @@ final class HealthCommand {
   }
 
   /** Servers send the field "health" as a string or as a boolean. */
-  private static boolean saysItIsWell(Session session, String url) throws HttpException, JsonException {
+  private static boolean reportsHealthy(Session session, String url) throws HttpException, JsonException {
     var answer = session.caller().call(Endpoint.parse(url), HttpRequest.get("/health"), session.timeout());
     var health = JsonReader.read(answer.body()).field("health");
     return health.truth() || health.text().equals("true");

@@ -99,7 +99,7 @@ public final class Session {
 
   private TlsFiles tlsFiles() {
     var files = new TlsFiles(global.text("ca-file"), global.text("cert-file"), global.text("key-file"), false,
-        global.believesRecords() ? "" : global.text("discovery-srv"));
+        global.isInsecureDiscovery() ? "" : global.text("discovery-srv"));
     files.complaint().ifPresent(complaint -> {
       throw Failures.plain(complaint);
     });
@@ -133,7 +133,7 @@ public final class Session {
     }
     try {
       var found = new Discovery(domain, global.text("discovery-srv-name"))
-          .clientUrls(global.believesRecords(), terminal::complain);
+          .clientUrls(global.isInsecureDiscovery(), terminal::complain);
       return found.isEmpty() ? global.endpoints() : found;
     } catch (IOException unknown) {
       throw Failures.plain(String.valueOf(unknown.getMessage()));

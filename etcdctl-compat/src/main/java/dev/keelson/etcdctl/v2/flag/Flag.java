@@ -10,7 +10,7 @@ import java.util.List;
  */
 public record Flag(List<String> names, Kind kind, String initial, String help) {
   /** The help text of a hidden flag, which exists only for compatibility. */
-  public static final String UNSUNG = "";
+  public static final String HIDDEN = "";
 
   /** The type of a flag's value. */
   public enum Kind {

@@ -39,14 +39,14 @@ public final class AuthCommands {
   private static void enable(Session session) throws InterruptedException {
     UserCommands.words(session, 0, "auth enable command does not accept any arguments");
     try {
-      enableOrMend(session);
+      enableWithRootRole(session);
     } catch (RpcException refused) {
       throw Failure.error(ErrorText.of(refused.status()));
     }
     session.terminal().out().println("Authentication Enabled");
   }
 
-  private static void enableOrMend(Session session) throws RpcException, InterruptedException {
+  private static void enableWithRootRole(Session session) throws RpcException, InterruptedException {
     var client = session.client();
     var request = AuthEnableRequest.getDefaultInstance();
     try {

@@ -21,7 +21,7 @@ import java.util.concurrent.TimeUnit;
 /** Writes at a constant rate from many threads, which share only the two queues with the command's thread. */
 final class PerfRun {
   private static final Duration LENGTH = Duration.ofSeconds(60);
-  private static final Duration PATIENCE = Duration.ofSeconds(10);
+  private static final Duration WRITE_TIMEOUT = Duration.ofSeconds(10);
   private static final int KEY_BYTES = 256;
 
   record Result(double perSecond, double slowestSeconds, double deviationSeconds, long failures) {}
@@ -33,7 +33,7 @@ final class PerfRun {
   private final Time time;
   /** One ticket permits one write. The queue holds a backlog of at most one second. */
   private final BlockingQueue<Long> tickets;
-  private final BlockingQueue<Double> taken;
+  private final BlockingQueue<Double> latencies;
   private int portions;
   private long issued;
 
@@ -44,7 +44,7 @@ final class PerfRun {
     this.terminal = terminal;
     time = terminal.time();
     tickets = new ArrayBlockingQueue<>(load.writesPerSecond());
-    taken = new ArrayBlockingQueue<>(load.writesPerSecond() * (int) LENGTH.toSeconds());
+    latencies = new ArrayBlockingQueue<>(load.writesPerSecond() * (int) LENGTH.toSeconds());
   }
 
   Result run() throws InterruptedException {
@@ -54,15 +54,15 @@ final class PerfRun {
     for (var i = 0; i < load.clients(); i++) {
       writers.add(Threads.start("writer", () -> write(end)));
     }
-    hand(end);
+    issueTickets(end);
     for (var writer : writers) {
-      writer.join(PATIENCE);
+      writer.join(WRITE_TIMEOUT);
     }
     return result((time.monotonicNanos() - beginNanos) / 1e9);
   }
 
   /** Issues the tickets in small portions, so that the pace is even. */
-  private void hand(Deadline end) throws InterruptedException {
+  private void issueTickets(Deadline end) throws InterruptedException {
     var perPortion = load.writesPerSecond() / 50.0;
     var _ = Wait.atMost(end.left()).every(Duration.ofMillis(20)).on(time).until(() -> {
       if (end.hasPassed()) {
@@ -87,7 +87,7 @@ final class PerfRun {
       while (!end.hasPassed()) {
         var ticket = tickets.poll(end.nanosLeft(), TimeUnit.NANOSECONDS);
         if (ticket != null) {
-          taken.offer(seconds(ticket));
+          latencies.offer(seconds(ticket));
         }
       }
     } catch (InterruptedException ended) {
@@ -102,7 +102,7 @@ final class PerfRun {
     var request = PutRequest.newBuilder().setKey(key).setValue(PerfCommand.value()).build();
     var beginNanos = time.monotonicNanos();
     try {
-      client.once(Rpcs.put(), request, Deadline.after(PATIENCE, time));
+      client.once(Rpcs.put(), request, Deadline.after(WRITE_TIMEOUT, time));
       return (time.monotonicNanos() - beginNanos) / 1e9;
     } catch (RpcException refused) {
       return -1;
@@ -110,7 +110,7 @@ final class PerfRun {
   }
 
   private Result result(double lastedSeconds) {
-    var all = List.copyOf(taken);
+    var all = List.copyOf(latencies);
     var good = all.stream().filter(seconds -> seconds >= 0).toList();
     var statistics = new DoubleSummaryStatistics();
     good.forEach(statistics::accept);

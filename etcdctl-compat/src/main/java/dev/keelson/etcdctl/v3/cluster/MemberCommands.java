@@ -64,7 +64,7 @@ final class MemberCommands {
       throw Failure.badArguments("too many arguments" + meant);
     }
     var answer = session.change(Rpcs.memberAdd(), MemberAddRequest.newBuilder()
-        .addAllPeerURLs(soundPeers(session))
+        .addAllPeerURLs(validatedPeers(session))
         .setIsLearner(session.arguments().truth("learner"))
         .build());
     session.report(new MemberChangeReport("added", answer.getMember().getID(), answer.getHeader(), answer));
@@ -108,7 +108,7 @@ final class MemberCommands {
   }
 
   /** etcd's client validates the URLs of a new member before sending them, but not those of an update. */
-  private static List<String> soundPeers(Session session) {
+  private static List<String> validatedPeers(Session session) {
     var peers = peers(session);
     try {
       for (var peer : peers) {

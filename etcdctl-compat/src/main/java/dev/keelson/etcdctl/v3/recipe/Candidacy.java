@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 /** A candidate for a lock or election, whose key NAME/LEASE is bound to a lease. Only the main thread uses it. */
 final class Candidacy {
   /** The timeout for deleting our key, which may include a cold TLS handshake. After it, the lease must expire. */
-  private static final Duration RELEASE_PATIENCE = Duration.ofSeconds(15);
+  private static final Duration RELEASE_TIMEOUT = Duration.ofSeconds(15);
 
   private final Client client;
   private final Time time;
@@ -74,21 +74,21 @@ final class Candidacy {
 
   /** Creates our key, waits until all older ones are deleted, and returns it. */
   RangeResponse acquire(String value) throws RpcException, InterruptedException {
-    var inLine = handover.calls().contains("KV/Txn");
-    if (inLine) {
-      standInLine(value); // only reads the response that the C program got
+    var hasKey = handover.calls().contains("KV/Txn");
+    if (hasKey) {
+      putOwnKey(value); // only reads the response that the C program got
     }
     // A lease that was granted before Java started may have expired since. That only costs our place in the queue.
     if (handover.holdsSignals() && !lease.awaitRenewal()) {
-      inLine = false;
+      hasKey = false;
       unopposed = null;
       lease = HeldLease.grant(client, ttlSeconds, time);
     }
-    if (!inLine) {
-      standInLine(value);
+    if (!hasKey) {
+      putOwnKey(value);
     }
     while (unopposed == null) {
-      var before = oneBefore();
+      var before = predecessor();
       if (before.getKvsCount() == 0) {
         break;
       }
@@ -98,7 +98,7 @@ final class Candidacy {
   }
 
   /** Puts our key, unless an attempt whose response was lost has done so. recipe.c sends the same request. */
-  private void standInLine(String value) throws RpcException, InterruptedException {
+  private void putOwnKey(String value) throws RpcException, InterruptedException {
     var key = key();
     var absent = Compare.newBuilder()
         .setKey(key).setTarget(CompareTarget.CREATE).setResult(CompareResult.EQUAL).setCreateRevision(0);
@@ -118,7 +118,7 @@ final class Candidacy {
   }
 
   /** Reads our predecessor, which is the newest key that is older than ours. */
-  private RangeResponse oneBefore() throws RpcException, InterruptedException {
+  private RangeResponse predecessor() throws RpcException, InterruptedException {
     return client.ask(Rpcs.range(), RangeRequest.newBuilder()
         .setKey(name.key())
         .setRangeEnd(name.end())
@@ -152,6 +152,6 @@ final class Candidacy {
   /** Deletes our key, so that the next candidate can continue. */
   void release() throws RpcException, InterruptedException {
     client.once(Rpcs.deleteRange(), DeleteRangeRequest.newBuilder().setKey(key()).build(),
-        Deadline.after(RELEASE_PATIENCE, time));
+        Deadline.after(RELEASE_TIMEOUT, time));
   }
 }

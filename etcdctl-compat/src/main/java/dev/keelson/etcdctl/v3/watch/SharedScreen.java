@@ -7,14 +7,14 @@ final class SharedScreen {
   private final ReentrantLock lock = new ReentrantLock();
 
   /** Output that must not be interleaved with other output. */
-  interface Saying {
-    void say() throws InterruptedException;
+  interface Printing {
+    void run() throws InterruptedException;
   }
 
-  void print(Saying saying) throws InterruptedException {
+  void print(Printing printing) throws InterruptedException {
     lock.lock();
     try {
-      saying.say();
+      printing.run();
     } finally {
       lock.unlock();
     }

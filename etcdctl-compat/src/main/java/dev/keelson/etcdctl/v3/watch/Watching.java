@@ -61,7 +61,7 @@ public final class Watching {
       try {
         return !followOneStream(listener);
       } catch (RpcException broken) {
-        if (!isPassing(broken)) {
+        if (!isTransient(broken)) {
           throw broken;
         }
         return false;
@@ -69,7 +69,7 @@ public final class Watching {
     });
   }
 
-  private boolean isPassing(RpcException broken) {
+  private boolean isTransient(RpcException broken) {
     return switch (broken.code()) {
       case UNAVAILABLE, INTERNAL -> !endsWithoutLeader || !broken.status().text().equals("etcdserver: no leader");
       default -> false;
