@@ -5,6 +5,7 @@
 #define _GNU_SOURCE
 #include "quick.h"
 
+#include <errno.h>
 #include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -12,7 +13,7 @@
 #include <unistd.h>
 
 enum { ATTEMPT_MS = 5000, ROUND_PAUSE_MS = 250 };
-/* etcd grants no longer lease. */
+/* etcd's maximum TTL. */
 static const uint64_t SECONDS_MAX = 9000000000;
 
 static struct bytes login, renewal;
@@ -58,7 +59,7 @@ static void renew(int64_t millis_left) {
   set_timer(0);
 }
 
-/* Renews the lease until one of these blocked signals arrives. Returns false if the lease is lost before. */
+/* Renews the lease until one of these blocked signals arrives. Returns false if the lease is lost first. */
 static bool keep_until(const sigset_t *signals) {
   for (int64_t now = now_ms(); now < expires_at; now = now_ms()) {
     int64_t pause = (renew_at < expires_at ? renew_at : expires_at) - now;
@@ -91,7 +92,7 @@ static int await_command(int child) {
   sigaddset(&signals, SIGCHLD);
   sigprocmask(SIG_BLOCK, &signals, NULL);
   int status = 0;
-  for (bool leased = true; waitpid(child, &status, leased ? WNOHANG : 0) == 0;) {
+  for (bool leased = true; TEMP_FAILURE_RETRY(waitpid(child, &status, leased ? WNOHANG : 0)) == 0;) {
     leased = keep_until(&signals);
   }
   sigprocmask(SIG_UNBLOCK, &signals, NULL);
@@ -132,7 +133,8 @@ void hold(struct bytes granted, struct bytes pair, uint64_t revision) {
   int child = line.command == LOCK && line.count > 1 ? start_command(key, revision) : 0;
   note_for_now(" held");
   record_up_to(0);
-  signal(SIGALRM, abort_attempt);
+  /* Without SA_RESTART, because a restarted connect() would begin a new attempt after every abort. */
+  sigaction(SIGALRM, &(struct sigaction){.sa_handler = abort_attempt}, NULL);
   line.timeout_ms = ATTEMPT_MS; /* --command-timeout does not apply to locks */
   if (child == 0) {
     print_pair(pair, true);

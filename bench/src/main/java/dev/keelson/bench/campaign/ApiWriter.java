@@ -5,7 +5,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Adds keys to a ConfigMap from outside, and records those that were acknowledged. */
+/** Adds keys to a ConfigMap from outside the cluster, and records the acknowledged keys. Thread-safe. */
 final class ApiWriter {
   private static final Duration LIMIT = Duration.ofSeconds(30);
   private static final int READ_ATTEMPTS = 5;
@@ -18,7 +18,7 @@ final class ApiWriter {
   ApiWriter(Machines machines, RecordFiles files) throws IOException, InterruptedException {
     this.machines = machines;
     this.files = files;
-    token = machines.kubectl(Machines.PATIENCE, "create", "token", "default", "--duration=48h").check().strip();
+    token = machines.kubectl(Machines.TIMEOUT, "create", "token", "default", "--duration=48h").check().strip();
   }
 
   void write(String address) throws IOException, InterruptedException {

@@ -47,12 +47,12 @@ public final class Exchange {
   public @Nullable Arrival receive(Deadline deadline) throws InterruptedException {
     var arrival = mailbox.take(deadline);
     if (arrival instanceof Arrival.Data data && !data.last()) {
-      giveBack(data.cost());
+      replenishWindow(data.cost());
     }
     return arrival;
   }
 
-  private void giveBack(int bytes) {
+  private void replenishWindow(int bytes) {
     taken += bytes;
     if (taken < Http2Limits.RECEIVE_WINDOW_BYTES / 2) {
       return;
@@ -65,7 +65,7 @@ public final class Exchange {
     }
   }
 
-  /** Ends it before its time; a stream that has ended stays as it is. */
+  /** Resets the stream, unless it has ended. */
   public void cancel() {
     if (table.mailbox(stream) == null) {
       return;

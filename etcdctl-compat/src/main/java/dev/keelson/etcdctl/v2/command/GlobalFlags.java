@@ -10,13 +10,13 @@ import java.util.Map;
 public final class GlobalFlags {
   private static final List<String> DEFAULT_ENDPOINTS = List.of("http://127.0.0.1:2379", "http://127.0.0.1:4001");
 
-  /** The newest name first; a variable of a newer name beats a flag of an older one. */
+  /** The flag's names, newest first. The variable of a newer name overrides the flag of an older one. */
   private static final List<String> ENDPOINT_FLAGS = List.of("endpoints", "endpoint", "peers");
 
   public static final List<Flag> FLAGS = List.of(
       Flag.text("endpoints", "", "comma-separated client URLs (default: 127.0.0.1, ports 2379 and 4001)"),
-      Flag.text("endpoint", "", Flag.UNSUNG),
-      Flag.text("peers C", "", Flag.UNSUNG),
+      Flag.text("endpoint", "", Flag.HIDDEN),
+      Flag.text("peers C", "", Flag.HIDDEN),
       Flag.truth("no-sync", "use the endpoints as given, without fetching the member list"),
       Flag.text("output o", "simple", "output format: simple, extended or json"),
       Flag.text("username u", "", "user[:password]; prompts for the password if it is omitted"),
@@ -25,8 +25,8 @@ public final class GlobalFlags {
       Flag.text("cert-file", "", "TLS client certificate file"),
       Flag.text("key-file", "", "private key file for --cert-file"),
       Flag.text("ca-file", "", "CA certificate file for verifying servers"),
-      Flag.text("discovery-srv D", "", Flag.UNSUNG),
-      Flag.truth("insecure-discovery", Flag.UNSUNG),
+      Flag.text("discovery-srv D", "", Flag.HIDDEN),
+      Flag.truth("insecure-discovery", Flag.HIDDEN),
       Flag.truth("debug", "print each request as a curl command"),
       Flag.truth("version v", "print the version"),
       Flag.truth("help h", "print this help"));
@@ -43,7 +43,7 @@ public final class GlobalFlags {
     return flags;
   }
 
-  /** The flag's value, or its variable's when it has none. */
+  /** Returns the flag's value, or else that of its environment variable. */
   String text(String flag) {
     var value = flags.text(flag);
     return value.isEmpty()
@@ -51,8 +51,8 @@ public final class GlobalFlags {
         : value;
   }
 
-  /** Whether the members that a domain names need no certificate for it. */
-  boolean believesRecords() {
+  /** Whether members from SRV records are trusted without a certificate for the domain. */
+  boolean isInsecureDiscovery() {
     return flags.truth("insecure-discovery") || !environment.getOrDefault("ETCDCTL_INSECURE_DISCOVERY", "").isEmpty();
   }
 

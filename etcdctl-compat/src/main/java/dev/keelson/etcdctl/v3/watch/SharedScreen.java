@@ -2,19 +2,19 @@ package dev.keelson.etcdctl.v3.watch;
 
 import java.util.concurrent.locks.ReentrantLock;
 
-/** Lets one watch at a time print, so that their output is not mixed. */
+/** Lets one watch at a time print, so that their output is not mixed. Thread-safe. */
 final class SharedScreen {
   private final ReentrantLock lock = new ReentrantLock();
 
-  /** What is printed in one go. */
-  interface Saying {
-    void say() throws InterruptedException;
+  /** Output that must not be interleaved with other output. */
+  interface Printing {
+    void run() throws InterruptedException;
   }
 
-  void print(Saying saying) throws InterruptedException {
+  void print(Printing printing) throws InterruptedException {
     lock.lock();
     try {
-      saying.say();
+      printing.run();
     } finally {
       lock.unlock();
     }
