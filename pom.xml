@@ -82,7 +82,7 @@
     <bouncycastle.version>1.86</bouncycastle.version>
     <nimbus.version>10.10</nimbus.version>
     <cel.version>0.15.0</cel.version>
-    <!-- The one that gRPC uses. -->
+    <!-- The one that gRPC uses. It is not a managed dependency, because Error Prone needs another. -->
     <guava.version>33.6.0-android</guava.version>
     <re2j.version>1.8</re2j.version>
     <java-diff-utils.version>4.12</java-diff-utils.version>
@@ -415,18 +415,6 @@
           <exclusion>
             <groupId>org.yaml</groupId>
             <artifactId>snakeyaml</artifactId>
-          </exclusion>
-        </exclusions>
-      </dependency>
-      <dependency>
-        <groupId>com.google.guava</groupId>
-        <artifactId>guava</artifactId>
-        <version>${guava.version}</version>
-        <exclusions>
-          <!-- CEL and gRPC bring a newer version. -->
-          <exclusion>
-            <groupId>com.google.errorprone</groupId>
-            <artifactId>error_prone_annotations</artifactId>
           </exclusion>
         </exclusions>
       </dependency>
