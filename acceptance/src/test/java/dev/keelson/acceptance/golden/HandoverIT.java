@@ -15,6 +15,9 @@ import dev.keelson.api.proto.etcd.PutRequest;
 import dev.keelson.api.proto.etcd.RangeRequest;
 import dev.keelson.api.proto.mvcc.KeyValue;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -105,6 +108,23 @@ final class HandoverIT {
   }
 
   @Test
+  void a_holder_notices_the_expiry_while_an_endpoint_drops_its_packets(@TempDir Path home) throws Exception {
+    // Linux drops further connection requests once the backlog, plus one, is waiting.
+    try (var deaf = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+        var _ = new Socket(deaf.getInetAddress(), deaf.getLocalPort());
+        var _ = new Socket(deaf.getInetAddress(), deaf.getLocalPort());
+        var lock = hold(home, "lock NAME --ttl=9", cluster.endpoints() + ",http://127.0.0.1:" + deaf.getLocalPort())) {
+      var key = key(candidates().getFirst());
+      cluster.member(0).kill();
+      try {
+        assertEquals(key + "\n\nError: session expired\nexit 1", lock.awaitExit());
+      } finally {
+        cluster.member(0).restart();
+      }
+    }
+  }
+
+  @Test
   void a_lease_that_ends_before_java_is_replaced_and_the_command_inherits_nothing(@TempDir Path home)
       throws Exception {
     var words = "lock NAME --ttl=600 --hex -- bash -c 'cat; echo $ETCD_LOCK_KEY >key; env | grep KEELSON_ETCDCTL;"
@@ -185,9 +205,13 @@ final class HandoverIT {
 
   /** Returns when the C program has printed its key. */
   private LateJava hold(Path home, String words) throws IOException {
+    return hold(home, words, cluster.endpoints());
+  }
+
+  private LateJava hold(Path home, String words, String endpoints) throws IOException {
     for (int tried = 0; tried < TRIES; tried++) {
       name = home.getFileName() + "-" + tried;
-      var run = new LateJava(home, words.replace("NAME", name), environment);
+      var run = new LateJava(home, words.replace("NAME", name), Map.of("ETCDCTL_ENDPOINTS", endpoints));
       Await.until("the key", CommandRun.LIMIT, run::output, () -> !(run.output() + run.read("notes")).isEmpty());
       if (!run.output().isEmpty()) {
         return run;
