@@ -26,7 +26,6 @@ public final class GoJson {
 
   private byte[] bytes = new byte[FIRST_BYTES];
   private int size;
-  /** Whether a comma is needed before the next element. */
   private boolean follows;
 
   public GoJson openObject() {
@@ -93,7 +92,7 @@ public final class GoJson {
     return literal(Long.toUnsignedString(number));
   }
 
-  /** As Go writes numbers with a fraction: the shortest that means the same, without an exponent. */
+  /** Writes the shortest decimal that parses to the same double, without an exponent, as Go does. */
   public GoJson decimal(double number) {
     return literal(new BigDecimal(Double.toString(number)).stripTrailingZeros().toPlainString());
   }
@@ -109,7 +108,7 @@ public final class GoJson {
     return this;
   }
 
-  /** What was written, and a line break, as Go's stream encoder ends. */
+  /** Returns the output with a final line break, as Go's stream encoder writes it. */
   public byte[] line() {
     return endLine().bytes();
   }
@@ -137,7 +136,7 @@ public final class GoJson {
   public byte[] take() {
     byte[] piece = bytes();
     if (bytes.length > KEPT_BYTES_MAX) {
-      bytes = new byte[FIRST_BYTES]; // a slow client may leave this standing for long
+      bytes = new byte[FIRST_BYTES]; // frees the large buffer, which a slow client would keep alive
     }
     size = 0;
     return piece;

@@ -2,10 +2,7 @@ package dev.keelson.raft;
 
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/**
- * Handles a fault after which replication cannot continue: the log cannot be written, or an entry cannot be applied.
- * The process must stop.
- */
+/** Handles a fatal failure to write the log or to apply an entry. The process must stop. */
 @FunctionalInterface
 public interface FaultHandler {
   /** Called from any thread; must not block. This member takes no further part. */

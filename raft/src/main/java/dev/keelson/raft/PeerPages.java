@@ -13,11 +13,7 @@ public interface PeerPages {
   /** Called on the replica's loop; must not block. */
   CompletableFuture<Page> page(String method, String path);
 
-  /**
-   * An HTTP response.
-   *
-   * @param status the code and reason, such as {@code 200 OK}
-   */
+  /** An HTTP response. The status has code and reason, such as {@code 200 OK}. */
   record Page(String status, Map<String, String> headers, Bytes body) {
     private static final Map<String, String> PLAIN =
         Map.of("Content-Type", "text/plain; charset=utf-8", "X-Content-Type-Options", "nosniff");

@@ -6,7 +6,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Provides TLS for connections between members. Called on the replica's loop; must not block for long. */
 public interface PeerTls {
-  /** Creates the engine for an incoming connection. */
   SSLEngine visitor();
 
   /** Creates the engine for an outgoing connection to the host and port of a member's URL. */

@@ -4,7 +4,7 @@ package dev.keelson.raft;
 public final class ReplicationException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
-  /** What happened. Only TIMED_OUT kinds leave the outcome of a proposal open. */
+  /** Only the TIMED_OUT kinds leave the outcome of a proposal unknown. */
   public enum Kind {
     /** No leader is known, and none appeared in time. Not applied. */
     NO_LEADER,

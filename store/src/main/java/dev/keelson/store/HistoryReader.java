@@ -19,10 +19,8 @@ import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads past events from their rows, each with the version that it created. One thread reads one page, and then closes
- * it.
- *
- * <p>All history look-ups share one cursor: opening one for each event would cost more than the look-up.
+ * Reads past events, each with the version that it created. One thread reads one page, and then closes the reader. All
+ * look-ups share one cursor: opening one for each event would cost more than the look-up.
  */
 final class HistoryReader implements AutoCloseable {
   private final Image image;

@@ -18,7 +18,7 @@ import java.util.function.BiConsumer;
  * The store's format is one of the rows, so a dump can be read wherever a data directory of the same release can.
  */
 public final class StoreDump {
-  /** Every row begins with a letter. */
+  /** An upper bound for all row keys, which begin with an ASCII letter. */
   private static final byte[] END_OF_ROWS = {(byte) 0xff};
   private static final long BATCH_BYTES = 1 << 20;
   private static final long CACHE_BYTES = 16 << 20;

@@ -187,7 +187,7 @@ public final class View implements AutoCloseable {
     }
   }
 
-  /** Reading through a closed view would reach into freed memory. */
+  /** Throws if the view is closed, because a read would then access freed native memory. */
   Image image() {
     if (closed.get()) {
       throw new IllegalStateException("the view is closed");

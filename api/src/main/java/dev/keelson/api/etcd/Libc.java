@@ -8,7 +8,7 @@ import java.lang.invoke.MethodHandle;
 
 /** Calls functions of the Linux C library that Java does not offer. */
 final class Libc {
-  private static final int THREAD = 0; // PRIO_PROCESS, which on Linux means one thread
+  private static final int THREAD = 0; // on Linux, it means one thread
 
   private Libc() {}
 

@@ -212,7 +212,9 @@ final class Wiring {
         v2 instanceof V2Api api ? ready.thenRun(api::warnOfOpenKeys) : ready);
   }
 
-  /** A server whose keys are found to differ before it is ready repairs itself without a restart. */
+  /**
+   * Starts the corruption check. Readiness waits briefly for it, so that a server can repair itself without a restart.
+   */
   private CompletableFuture<Void> checkForCorruption(Backend backend, Loop loop) throws IOException {
     var hashes = new PeerHashes(
         identity.clusterId(), identity.memberId(), backend.store(), backend.slowTasks(), reports, time);

@@ -15,8 +15,8 @@ import java.util.Optional;
 
 /**
  * Replaces a file so that a reader, or a restart after a power cut, finds either the old content or the new. It writes
- * a temporary file (the draft), syncs it, renames it, and syncs the directory. A symbolic link is replaced, not
- * followed. Immutable, but concurrent writers of the same draft need a lock.
+ * a temporary file, syncs it, renames it, and syncs the directory. A symbolic link is replaced, not followed.
+ * Immutable, but concurrent writers of the same file need a lock.
  */
 public final class AtomicFile {
   private static final String PRIVATE = "rw-------";
@@ -38,17 +38,17 @@ public final class AtomicFile {
     this.mode = mode;
   }
 
-  /** The draft is {@code NAME.new}, which {@code keelson reset} also removes. The umask determines the mode. */
+  /** The temporary file is {@code NAME.new}, which {@code keelson reset} also removes. The umask sets the mode. */
   public static AtomicFile at(Path file) {
     return new AtomicFile(file, file.resolveSibling(file.getFileName() + ".new"), Optional.empty());
   }
 
-  /** Names the draft, which is in the file's directory. */
+  /** Names the temporary file, which is in the same directory. */
   public AtomicFile withDraft(String name) {
     return new AtomicFile(file, file.resolveSibling(name), mode);
   }
 
-  /** Starts the draft's name with a dot, for directories whose readers load every other file. */
+  /** Starts the temporary name with a dot, for directories whose readers load every other file. */
   public AtomicFile withHiddenDraft() {
     return withDraft("." + file.getFileName() + ".part");
   }
@@ -101,7 +101,7 @@ public final class AtomicFile {
     }
   }
 
-  /** Replaces a file with a draft that the caller has written in the same file system. */
+  /** Replaces a file with a temporary file that the caller has written in the same file system. */
   public static void commit(Path draft, Path file) throws IOException {
     FileSync.sync(draft);
     Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);

@@ -2,12 +2,7 @@ package dev.keelson.base.time;
 
 import java.time.Duration;
 
-/**
- * The delay after consecutive failures, which doubles each time.
- *
- * @param first the delay after the first failure
- * @param max the longest delay
- */
+/** Exponential backoff: the delay starts at {@code first} and doubles after each failure, up to {@code max}. */
 public record Backoff(Duration first, Duration max) {
   /** The per-item delay of client-go's default rate limiter. */
   public static final Backoff USUAL = new Backoff(Duration.ofMillis(5), Duration.ofSeconds(1000));
@@ -15,11 +10,7 @@ public record Backoff(Duration first, Duration max) {
   /** Keeps the factor within a long. A millisecond doubled this often is 35 years. */
   private static final int DOUBLINGS_MAX = 40;
 
-  /**
-   * The delay before the next attempt.
-   *
-   * @param failures the number of consecutive failures; fewer than one count as one
-   */
+  /** Returns the delay after this many consecutive failures; fewer than one count as one. */
   public Duration after(int failures) {
     int doublings = Math.clamp(failures - 1L, 0, DOUBLINGS_MAX);
     if (max.dividedBy(1L << doublings).compareTo(first) < 0) {

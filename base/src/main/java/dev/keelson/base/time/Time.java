@@ -2,9 +2,7 @@ package dev.keelson.base.time;
 
 import java.time.Duration;
 
-/**
- * The monotonic clock. Everything that needs it takes this interface, so that tests and simulations can set the time.
- */
+/** The monotonic clock, as an interface so that tests and simulations can set the time. */
 @FunctionalInterface
 public interface Time {
   /** Returns a time that never decreases. Only differences on the same machine are meaningful. */

@@ -11,7 +11,7 @@ import java.util.Queue;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 
-/** The pending work of one {@link Worker}: its messages, its timers, and the time of its task. Any thread. */
+/** The pending work of one {@link Worker}: its messages, its timers, and the time of its task. Thread-safe. */
 final class Agenda {
   static final long NEVER = Long.MAX_VALUE;
   static final int MESSAGES_MAX = 4_096;
@@ -82,7 +82,7 @@ final class Agenda {
     return due ? Optional.of(timers.removeFirst().action()) : Optional.empty();
   }
 
-  /** Keeps an earlier time that the task already has. */
+  /** Schedules the task, unless it is already scheduled for an earlier time. */
   synchronized void scheduleTask(Duration delay) {
     long due = after(delay);
     if (due < taskDue) {
@@ -120,7 +120,7 @@ final class Agenda {
 
   /**
    * Refuses further work, and returns the messages that will not run. The first call runs {@code interrupt} under the
-   * lock, so a worker that has seen the agenda closed is not interrupted later, during its clean-up.
+   * lock, so a worker that has seen it closed is not interrupted later, during its clean-up.
    */
   synchronized List<Runnable> close(Runnable interrupt) {
     var dropped = List.copyOf(messages);

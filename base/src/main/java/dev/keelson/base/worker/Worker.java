@@ -258,7 +258,7 @@ public final class Worker implements AutoCloseable {
     }
   }
 
-  /** A cancellation makes blocking calls fail in many ways, none of which is worth a report. */
+  /** Runs an action and reports its failure, except after cancellation, which makes blocking calls fail. */
   private void attempt(Action action) {
     long begin = clock.monotonicNanos();
     try {

@@ -5,11 +5,7 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/**
- * Where checkpoints are stored during a transfer.
- *
- * @param directory a directory on the state's file system, so that files are linked and moved, not copied
- */
+/** Holds checkpoints during a transfer, on the state's file system, so that files are linked and moved, not copied. */
 public record Staging(Path directory) {
   private static final String INCOMING = "incoming";
   private static final String OUTGOING = "outgoing";
@@ -50,11 +46,7 @@ public record Staging(Path directory) {
     Files.move(directory.resolve(LINKED), incoming());
   }
 
-  /**
-   * Removes the files that a killed process left behind.
-   *
-   * @param earlier where earlier releases had checkpoints
-   */
+  /** Removes the files that a killed process left behind, also in the directory that earlier releases used. */
   public void sweep(Path earlier) throws IOException {
     Trees.remove(directory);
     Trees.remove(earlier.resolve(INCOMING));

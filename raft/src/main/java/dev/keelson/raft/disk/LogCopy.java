@@ -39,7 +39,7 @@ public final class LogCopy implements AutoCloseable {
     }
   }
 
-  /** An entry that was being written while it was copied looks damaged. Unlike damage, it is whole in a later copy. */
+  /** Truncates an entry that was half written when copied. Unlike damage, such an entry is whole in a second copy. */
   private void cutUnfinishedEntry(SegmentFile copy) throws IOException {
     SegmentScan.Result first = SegmentScan.read(copy, _ -> { });
     if (first.ending() instanceof SegmentScan.Ending.Whole) {

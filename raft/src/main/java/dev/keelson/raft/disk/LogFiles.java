@@ -60,12 +60,7 @@ public final class LogFiles {
     void force(Path path) throws IOException;
   }
 
-  /**
-   * Does not access the disk yet.
-   *
-   * @param directory where Ratis has its segments; need not exist
-   * @param fsync false to skip all syncs, so that a power cut can lose data
-   */
+  /** The directory of Ratis' segments need not exist. Without {@code fsync}, a power cut can lose data. */
   public LogFiles(Path directory, boolean fsync) {
     this(directory, fsync ? Disk.REAL : _ -> {});
   }
@@ -168,7 +163,7 @@ public final class LogFiles {
     return new Contents(next, entryBytesMax.get(), origins);
   }
 
-  /** The vote cannot be derived: a member that forgets it could vote twice in a term. */
+  /** Rejects a truncated vote file: a member that forgets its vote could vote twice in a term. */
   private void requireWholeVote() throws IOException {
     Path file = directory.resolve(VOTE);
     if (!exists()) {
@@ -181,8 +176,8 @@ public final class LogFiles {
   }
 
   /**
-   * The member stopped after it had installed a checkpoint, but before Ratis removed the older log. Ratis would keep
-   * the last segment open, and refuse every new entry because of the gap.
+   * Removes a log that a stop during a checkpoint's installation has left behind the state. Ratis would keep the last
+   * segment open, and refuse every new entry because of the gap.
    */
   private static void discard(List<SegmentFile> segments, LogPosition durable) throws IOException {
     LOG.info("Removing the Raft log, which ends before the stored state (entry {})", durable.index());
@@ -262,11 +257,7 @@ public final class LogFiles {
     remove(segments.subList(0, segments.indexOf(next)));
   }
 
-  /**
-   * Damaged entries can be dropped only if the state on disk already contains them.
-   *
-   * @return the first entry that may come next
-   */
+  /** Drops damaged entries if the state on disk contains them, or throws. Returns the next expected index. */
   private static long dropDamaged(
       List<SegmentFile> segments, SegmentFile damaged, long offset, long index, LogPosition durable)
       throws IOException {

@@ -11,12 +11,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/**
- * A segment of the log, as its file name describes it: {@code log_0-99}, or {@code log_inprogress_100} for the last
- * one, which still grows.
- *
- * @param last empty while it grows
- */
+/** A log segment, parsed from its name: {@code log_0-99}, or {@code log_inprogress_100}, which has no last index. */
 record SegmentFile(Path path, long first, OptionalLong last) {
   private static final Pattern CLOSED = Pattern.compile("log_(\\d+)-(\\d+)");
   private static final Pattern OPEN = Pattern.compile("log_inprogress_(\\d+)");

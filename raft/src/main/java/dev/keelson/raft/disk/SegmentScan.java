@@ -44,9 +44,7 @@ final class SegmentScan {
     record Damaged(long offset) implements Ending {}
   }
 
-  /**
-   * @param next the index after the last valid entry
-   */
+  /** {@code next} is the index after the last valid entry. */
   record Result(long next, Ending ending) {}
 
   private final SegmentFile segment;

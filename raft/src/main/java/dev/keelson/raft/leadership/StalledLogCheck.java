@@ -19,9 +19,7 @@ public final class StalledLogCheck {
   private long flushed = NOWHERE;
   private long sinceNanos;
 
-  /**
-   * @param timeout how long the disk may make no progress while others are ahead
-   */
+  /** {@code timeout} is how long the disk may make no progress while others are ahead. */
   public StalledLogCheck(Time time, Duration timeout) {
     this.time = time;
     this.timeout = timeout;

@@ -44,9 +44,7 @@ public final class StepAside {
     CompletableFuture<Void> handOver(Set<Long> voters);
   }
 
-  /**
-   * @param electionTurns how long an election may take, counted in turns so that a stall of this member does not count
-   */
+  /** The duration of an election is counted in ticks, so that a stall of this member does not count. */
   public StepAside(Loop loop, Group group, long selfId, long electionTurns) {
     this.loop = loop;
     this.group = group;

@@ -91,7 +91,7 @@ public final class BlankMemberCheck {
     loop.after(PAUSE, () -> ask(memberId, admitted, tries - 1, hangUps));
   }
 
-  /** The first release closes the connection after this query, but responds to a probe. */
+  /** Detects a peer of Keelson's first release, which disconnects after this query but responds to a probe. */
   private void hungUp(long memberId, CompletableFuture<Void> admitted, int tries, int hangUps) {
     loop.deliver(links.probe(memberId), (_, unreachable) -> {
       if (unreachable == null && hangUps >= HANG_UPS) {

@@ -43,7 +43,7 @@ public final class Proposer {
     this.inbox = new Inbox<>(loop, unsent::add, this::turn);
   }
 
-  /** Sets the action that writes proposals while this member leads. Must be called before the first turn. */
+  /** Sets the action that writes proposals while this member leads. Must be called before anything is sent. */
   public void whileLeading(Runnable turn) {
     localTurn = turn;
   }

@@ -9,11 +9,7 @@ import dev.keelson.store.command.LogPosition;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/**
- * A member's log, for tools that work on its files.
- *
- * @param directory the directory that the member was given for its log
- */
+/** A member's log in its configured directory, for tools that work on its files. */
 public record OfflineLog(Path directory, long clusterId) {
   /**
    * Brings the state of a stopped member up to everything that it had applied or acknowledged.

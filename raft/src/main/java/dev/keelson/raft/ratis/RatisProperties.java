@@ -28,9 +28,7 @@ final class RatisProperties {
 
   private RatisProperties() {}
 
-  /**
-   * @param entryBytesMax the size of the longest entry now in the log
-   */
+  /** {@code entryBytesMax} is the size of the longest entry now in the log. */
   static RaftProperties of(ReplicaSettings settings, int entryBytesMax) {
     RaftProperties properties = new RaftProperties();
     RaftServerConfigKeys.setStorageDir(properties, List.of(storage(settings.directory()).toFile()));

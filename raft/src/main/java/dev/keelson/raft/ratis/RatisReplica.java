@@ -84,11 +84,7 @@ public final class RatisReplica implements Replica {
     return open(settings, dependencies, time, random, PeerListener.Admission.ALL, _ -> { });
   }
 
-  /**
-   * Opens a replica with hooks for tests.
-   *
-   * @param admission which members may connect
-   */
+  /** Opens a replica with hooks for tests; {@code admission} decides which members may connect. */
   static RatisReplica open(
       ReplicaSettings settings, ReplicaDependencies given, Time time, RandomGenerator random,
       PeerListener.Admission admission, Consumer<Failpoint> failpoints) throws IOException {

@@ -50,9 +50,6 @@ final class ReplicaTicker {
   private List<Member> members = List.of();
   private Set<Long> removed = Set.of();
 
-  /**
-   * @param contents the contents of the log at the start
-   */
   ReplicaTicker(ReplicaSettings settings, ReplicaDependencies dependencies, Time time, ReplicaParts parts,
       LogFiles.Contents contents) {
     this.parts = parts;
@@ -115,7 +112,7 @@ final class ReplicaTicker {
     transport.loop.after(TICK_PERIOD, this::tick);
   }
 
-  /** The peer port opens before the log does. */
+  /** Reports UNAVAILABLE until the start, because the peer port opens before the log does. */
   private Fitness fitness() {
     return started ? stepAside.fitness() : Fitness.UNAVAILABLE;
   }

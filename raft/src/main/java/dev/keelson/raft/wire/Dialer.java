@@ -30,12 +30,7 @@ public final class Dialer {
   private final Optional<PeerTls> tls;
   private final Names names;
 
-  /**
-   * Creates a dialer that uses the system's resolver.
-   *
-   * @param payloadBytesMax the largest payload of an incoming frame
-   * @param tls the TLS for URLs that begin with https or unixs
-   */
+  /** {@code payloadBytesMax} limits incoming frames; {@code tls} is for https and unixs URLs. */
   public Dialer(NettyLoop loop, int payloadBytesMax, Optional<PeerTls> tls) {
     this(loop, payloadBytesMax, tls, InetAddress::getAllByName);
   }

@@ -69,9 +69,7 @@ record Frame(Kind kind, long call, int method, Bytes payload) {
         LENGTH_BYTES + HEAD_BYTES + 1 + payloadBytesMax, 0, LENGTH_BYTES, 0, LENGTH_BYTES);
   }
 
-  /**
-   * @throws IllegalArgumentException when the bytes are not a frame
-   */
+  /** Throws IllegalArgumentException if the bytes are not a frame. */
   static Frame decode(ByteBuf bytes) {
     if (bytes.readableBytes() < HEAD_BYTES) {
       throw new IllegalArgumentException("a truncated frame of " + bytes.readableBytes() + " bytes");

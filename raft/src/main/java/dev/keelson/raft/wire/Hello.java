@@ -13,9 +13,7 @@ record Hello(long clusterId, long from, long to) {
     return ByteBuffer.allocate(BYTES).putLong(MAGIC).putLong(clusterId).putLong(from).putLong(to).array();
   }
 
-  /**
-   * @throws IllegalArgumentException if the peer does not use this version of Keelson's protocol
-   */
+  /** Throws IllegalArgumentException if the peer does not use this version of Keelson's protocol. */
   static Hello of(byte[] bytes) {
     ByteBuffer words = ByteBuffer.wrap(bytes);
     if (bytes.length != BYTES || words.getLong() != MAGIC) {

@@ -47,13 +47,11 @@ public final class Link {
   private final TlsMismatchLog tlsMismatchLog = new TlsMismatchLog();
   private final SendProgress sendProgress;
   private Optional<PeerUrl> dialed = Optional.empty();
-  /** Whether a frame has arrived since the last sweep. */
+  /** Whether a frame has arrived since the last {@link #sweep}. */
   private boolean heard;
   private long silentSinceNanos;
 
-  /**
-   * @param expelled runs when the other member says that this one was removed from the cluster
-   */
+  /** The callback runs when the other member reports that this one was removed from the cluster. */
   Link(
       Hello hello, PeerAddress address, Dialer dialer, NettyLoop loop, Time time, PeerTraffic traffic,
       Runnable expelled) {

@@ -24,9 +24,7 @@ public final class Links {
   private final Dialer dialer;
   private final Duration callTimeout;
 
-  /**
-   * @param peerUrls the URLs of every member, by id
-   */
+  /** {@code peerUrls} has the URLs of every member, by id. */
   public Links(
       NettyLoop loop, Time time, long clusterId, long selfId, Map<Long, List<String>> peerUrls, Dialer dialer,
       Duration callTimeout) {
@@ -57,11 +55,7 @@ public final class Links {
     memberIds.stream().map(links::remove).filter(Objects::nonNull).forEach(Link::close);
   }
 
-  /**
-   * Returns the link to one other member.
-   *
-   * @throws IllegalStateException when there is no such member
-   */
+  /** Returns the link to another member. Throws IllegalStateException if there is no such member. */
   public Link to(long memberId) {
     return find(memberId).orElseThrow(() -> noLink(memberId));
   }

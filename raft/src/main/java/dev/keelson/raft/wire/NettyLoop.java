@@ -59,10 +59,7 @@ public final class NettyLoop implements Loop {
   }
 
   /**
-   * Starts a loop.
-   *
-   * @param faults is called when a task throws; the loop has ended then, because the state that it owns can no longer
-   *     be trusted
+   * If a task throws, the loop ends, because its state can no longer be trusted, and the callback gets the exception.
    */
   public static NettyLoop start(String name, Consumer<Throwable> faults) {
     return new NettyLoop(name, Epoll.isAvailable(), faults);

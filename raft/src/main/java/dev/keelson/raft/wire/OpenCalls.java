@@ -9,9 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The calls to one member that await a response. Only the replica's loop calls it, except for {@link #reserve}. */
 final class OpenCalls {
-  /**
-   * @param patient whether a timeout fails only the call, instead of closing the connection too
-   */
+  /** A timeout also closes the connection, unless the call is {@code patient}. */
   record Call(CompletableFuture<byte[]> answer, long deadlineNanos, boolean patient) {}
 
   private final AtomicInteger count = new AtomicInteger();

@@ -19,8 +19,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * Gets a page from the peer port of another member. Unlike Java's HTTP clients, it can use a unix socket. Each request
- * blocks its caller, and runs on an event loop of its own.
+ * Sends an HTTP request to the peer port of another member. Unlike Java's HTTP clients, it can use a unix socket. Each
+ * request blocks its caller, and runs on an event loop of its own.
  */
 public final class PageClient extends SimpleChannelInboundHandler<ByteBuf> {
   private static final int RESPONSE_BYTES_MAX = 1 << 20;

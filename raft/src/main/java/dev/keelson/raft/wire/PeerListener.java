@@ -103,7 +103,7 @@ public final class PeerListener {
     partsHandlers.put(method, handler);
   }
 
-  /** Sets the HTTP pages for clients that are not members. */
+  /** Sets the handler for HTTP requests, which come from clients that are not members. */
   public void show(PeerPages to) {
     pages.set(to);
   }

@@ -24,9 +24,7 @@ public final class InProcessCalls {
   private final CallMetrics metrics;
   private final LongSupplier nanos;
 
-  /**
-   * @param nanos a monotonic clock for the metrics
-   */
+  /** {@code nanos} is a monotonic clock for the metrics. */
   public InProcessCalls(List<ServerServiceDefinition> services, CallMetrics metrics, LongSupplier nanos) {
     this.services = new Services(services);
     this.metrics = metrics;

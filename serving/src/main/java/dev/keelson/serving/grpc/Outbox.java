@@ -26,7 +26,7 @@ final class Outbox {
   boolean sent(long bytes) {
     long before = waiting.getAndAdd(-bytes);
     if (before < 0) {
-      return false; // shut() has already returned its bytes to the budget
+      return false; // close() has already returned its bytes to the budget
     }
     budget.outbox(-bytes);
     boolean crossed = before >= bytesMax && before - bytes < bytesMax;

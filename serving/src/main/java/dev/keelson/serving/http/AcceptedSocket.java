@@ -42,7 +42,7 @@ public final class AcceptedSocket {
     return administrator;
   }
 
-  /** Counts a check that an administrator would not need, and returns their number. */
+  /** Counts an expensive check, which a known administrator would skip, and returns the total for this socket. */
   public long countSlowCheck() {
     return slowChecks.incrementAndGet();
   }

@@ -1,11 +1,11 @@
 package dev.keelson.serving.http;
 
-/** A response that is sent piece by piece, each as soon as it is written. Thread-safe. */
+/** A response that is sent in chunks, each as soon as it is written. Thread-safe. */
 public interface AnswerStream {
   /**
-   * Sends a piece, and takes ownership of the array. Does nothing after a disconnect or the end of the response.
+   * Sends a chunk, and takes ownership of the array. Does nothing after a disconnect or the end of the response.
    *
-   * @param sent runs on the event loop when the piece has been written to the socket. Wait for it before the next
+   * @param sent runs on the event loop when the chunk has been written to the socket. Wait for it before the next
    *     write, so that a slow client does not fill the memory.
    */
   void write(byte[] piece, Runnable sent);

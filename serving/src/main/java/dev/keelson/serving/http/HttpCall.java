@@ -50,16 +50,12 @@ public interface HttpCall {
   String scheme();
 
   /**
-   * The client's certificates from the TLS handshake, its own first; empty if it sent none. The client has proved to
-   * have the private key. Nothing else was verified, so before the name is used, the issuer must be verified.
+   * The client's certificates from the TLS handshake, its own first; empty if it sent none. TLS has only proved that
+   * the client has the private key: verify the issuer before using the name.
    */
   List<X509Certificate> clientCertificates();
 
-  /**
-   * Sends a complete response.
-   *
-   * @param contentType no header when empty
-   */
+  /** Sends a complete response. An empty {@code contentType} omits the header. */
   void respond(int status, String contentType, byte[] body, List<Header> headers);
 
   /** Like {@link #respond}, but without a Content-Length, so an HTTP/1.1 client gets a chunked body. */

@@ -15,7 +15,7 @@ public final class HttpLimits {
 
   /** Larger bodies are flushed at once, not together with the other responses of a read. */
   public static final int UNFLUSHED_BYTES_MAX = 4 << 10;
-  /** A large response is written in pieces of this size, so that the progress of a slow client is visible. */
+  /** A large response is written in chunks of this size, so that the progress of a slow client is visible. */
   public static final int PIECE_BYTES = 64 << 10;
   /** Bodies up to this size are always read; for larger ones, access is checked first. */
   public static final int UNCHECKED_BODY_BYTES_MAX = 64 << 10;

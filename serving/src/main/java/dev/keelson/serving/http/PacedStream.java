@@ -5,7 +5,7 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /** A response that is sent as fast as its client reads. The request's thread writes to it, and blocks. */
 public final class PacedStream {
-  /** One piece is in flight while the next one is produced. */
+  /** One chunk is in flight while the next one is produced. */
   private static final int PIECES_UNSENT_MAX = 1;
 
   /** More permits than can be used, so that a thread that waits for a disconnected client continues. */
@@ -21,7 +21,7 @@ public final class PacedStream {
     stream.onDisconnect(() -> permits.release(FREE));
   }
 
-  /** Returns when the client can receive the next piece, or immediately if it has disconnected. */
+  /** Returns when the client can receive the next chunk, or immediately if it has disconnected. */
   public void write(byte[] piece) throws InterruptedException {
     stream.write(piece, () -> {
       sent.incrementAndGet();
@@ -47,7 +47,6 @@ public final class PacedStream {
     }
   }
 
-  /** Runs {@code disconnected} when the client has left. */
   public void onDisconnect(Runnable disconnected) {
     stream.onDisconnect(() -> {
       permits.release(FREE); // the stream only notifies the last registered task

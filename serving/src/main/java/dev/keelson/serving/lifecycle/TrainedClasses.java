@@ -46,7 +46,7 @@ public final class TrainedClasses {
     }
   }
 
-  /** A server under load needs its cores for that load, which gets its own code compiled anyway. */
+  /** Works only in idle periods: a server under load needs its cores, and the load gets its code compiled anyway. */
   private static void initializeWhenIdle(Path list, LongSupplier monotonicNanos) {
     var system = (OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean();
     try {
@@ -76,11 +76,8 @@ public final class TrainedClasses {
   }
 
   /**
-   * The list has the order of the training. So classes that depend on each other are initialized in the same order as
-   * by a request, and this thread cannot deadlock with one.
-   *
-   * @param pause comes before each slice of work
-   * @return the number of classes that are initialized now
+   * Initializes the listed classes in slices, with a pause before each, and returns their number. The order is that of
+   * the training run, and so that of a request, with which this thread therefore cannot deadlock.
    */
   static long initialize(Path list, LongSupplier monotonicNanos, Pause pause) throws InterruptedException {
     // Latin-1 decodes any bytes, so damage costs only the lines that it hits.

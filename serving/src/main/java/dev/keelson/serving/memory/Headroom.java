@@ -73,7 +73,7 @@ public record Headroom(long minFreePercent, long maxFreePercent, long periodMill
         Long.parseLong(vm.getVMOption("G1PeriodicGCInterval").getValue()));
   }
 
-  /** Java refuses a minimum above the maximum, even between two calls. */
+  /** Sets the options in an order that keeps the minimum below the maximum, as Java requires. */
   private void write(HotSpotDiagnosticMXBean vm, boolean rising) {
     if (rising) {
       vm.setVMOption("MaxHeapFreeRatio", Long.toString(maxFreePercent));

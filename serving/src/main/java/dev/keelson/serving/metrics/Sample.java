@@ -7,11 +7,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/**
- * One line of /metrics.
- *
- * @param suffix what follows the family's name: nothing, or _bucket, _sum, _count
- */
+/** One line of /metrics. The {@code suffix} follows the family's name: nothing, _bucket, _sum or _count. */
 public record Sample(String suffix, SortedMap<String, String> labels, double value) {
   public static Sample of(double value) {
     return new Sample("", new TreeMap<>(), value);

@@ -23,8 +23,8 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * Lets a server in a node of {@code keelson up} query a process outside about clients that it cannot see itself. One
- * connection to a Unix socket carries one query. The worker "owner-queries" answers them.
+ * Lets a server in a node of {@code keelson up} ask a process on the host whether a client is an administrator. Each
+ * connection to the Unix socket carries one query. The worker "owner-queries" responds.
  */
 public final class OwnerQueries {
   /** {@code keelson up} gives its servers the path of the socket in this variable. */

@@ -45,12 +45,7 @@ public final class CommandApplier implements AutoCloseable {
   private boolean inParts;
   private StateRow state;
 
-  /**
-   * Continues from a state.
-   *
-   * @param recentBytes the size of the cache of recently written keys
-   * @param writeBytes the largest write batch
-   */
+  /** The two sizes are those of {@code StoreSettings}. */
   public CommandApplier(
       Engine engine, StateRow state, TreeState treeState, long recentBytes, Parts parts, long writeBytes) {
     this.engine = engine;

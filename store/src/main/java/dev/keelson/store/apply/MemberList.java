@@ -8,11 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/**
- * The current members and the ids of removed ones, with etcd's checks for changes, in etcd's order.
- *
- * @param members the members, sorted by unsigned id
- */
+/** The members, sorted by unsigned id, and the ids of removed ones. Validates changes as etcd does, in its order. */
 record MemberList(List<Member> members, Set<Long> removed) {
   MemberList {
     members = List.copyOf(members);

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Versions lie outside the Java heap in segments that are filled in turn. When all are full, the oldest segment is
  * dropped as a whole. A version as long as the previous one overwrites it, so that frequently written keys do not evict
  * others. {@code table} is an open hash table with linear probing, which grows with its content. Each entry has a
- * version's place and its hash, which saves reads of the segments.
+ * version's address and its hash, which saves reads of the segments.
  */
 final class RecentVersions {
   private static final int SEGMENTS = 32;
@@ -45,9 +45,7 @@ final class RecentVersions {
   private int segment;
   private int count;
 
-  /**
-   * @param bytesMax the total size of the segments, which are allocated on demand
-   */
+  /** The segments, which total {@code bytesMax}, are allocated on demand. */
   RecentVersions(long bytesMax) {
     this(bytesMax, KeyHash::of);
   }
@@ -131,7 +129,7 @@ final class RecentVersions {
     }
   }
 
-  /** Returns the place of what was written, which is never 0. */
+  /** Returns the address of what was written, which is never 0. */
   private int write(Version version, int hash) {
     ByteBuffer buffer = segments[segment];
     if (buffer == null) {
@@ -160,7 +158,7 @@ final class RecentVersions {
     filledBytes[segment] = 0;
   }
 
-  /** Removes the table's entry, unless the key has moved to another place. */
+  /** Removes the table's entry, unless the key has moved to another address. */
   private void forget(int hash, int place) {
     int slot = find(hash, entry(hash, place));
     if (slot >= 0) {

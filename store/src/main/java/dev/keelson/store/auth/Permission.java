@@ -3,17 +3,13 @@ package dev.keelson.store.auth;
 import dev.keelson.store.model.Bytes;
 import dev.keelson.store.model.KeyRange;
 
-/**
- * A role's permission for a key or a range of keys, as it was granted: key and end form a range as in requests.
- *
- * @param rangeEnd empty for the key alone
- */
+/** A role's permission as it was granted. As in requests, an empty {@code rangeEnd} means the key alone. */
 public record Permission(Kind kind, Bytes key, Bytes rangeEnd) {
   /** The order is that of etcd's numbers. */
   public enum Kind {
     READ, WRITE, READWRITE;
 
-    /** Whether this one covers another, which is READ or WRITE. */
+    /** Whether this kind includes {@code other}, which is READ or WRITE. */
     boolean allows(Kind other) {
       return this == READWRITE || this == other;
     }

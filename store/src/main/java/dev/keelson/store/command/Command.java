@@ -13,9 +13,8 @@ import java.util.List;
 /**
  * A command in the replicated log. Nothing else changes the store.
  *
- * <p>Everything that does not follow from state and command (time, random numbers, the effective TTL of a lease, a
- * lease's id) was decided before the command was made, and is part of it. Requests were validated before, as far as
- * that does not depend on state. {@link CommandCodec} encodes commands.
+ * <p>A command contains all nondeterministic input: time, random numbers, and the id and effective TTL of a lease.
+ * Checks that need no state have already passed. {@link CommandCodec} encodes commands.
  */
 public sealed interface Command {
   /** A {@code KV.Put}. {@code lease} 0 = none. */

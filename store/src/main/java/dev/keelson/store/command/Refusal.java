@@ -14,11 +14,7 @@ public sealed interface Refusal {
   /** {@code ignore_value} or {@code ignore_lease} on a key that is not there. */
   record KeyNotFound() implements Refusal {}
 
-  /**
-   * The response does not fit into memory.
-   *
-   * @param done whether the request was executed anyway
-   */
+  /** The response does not fit into memory. {@code done} is true if the request was executed anyway. */
   record AnswerTooLong(boolean done) implements Refusal {}
 
   /** A range that is not sorted by key has more keys than fit into memory. */

@@ -122,12 +122,12 @@ public final class Engine {
     }
   }
 
-  /** Reads whatever is newest at each call. It lives as long as the engine; do not close it. */
+  /** Returns a reader that always sees the latest writes. It lives as long as the engine; do not close it. */
   public Reading newest() {
     return newest;
   }
 
-  /** Returns the applying thread's own reading of the newest state, which it may pin. */
+  /** Returns the applying thread's own reader of the latest writes, which that thread may pin to a snapshot. */
   public Reading applying() {
     return applying;
   }

@@ -54,14 +54,14 @@ public final class Reading implements AutoCloseable {
   }
 
   /**
-   * Returns a reading with the same reference count, whose cursors do not fill the block cache. Rows that are read only
+   * Returns a reader with the same reference count, whose cursors do not fill the block cache. Rows that are read only
    * once would otherwise evict the blocks that clients need.
    */
   public Reading uncached() {
     return new Reading(this);
   }
 
-  /** Freezes a reading of the newest state at the current snapshot, until {@link #unpin}. */
+  /** Freezes a reader of the newest state at the current snapshot, until {@link #unpin}. */
   public void pin() {
     Snapshot now = db.getSnapshot();
     options.setSnapshot(now);
@@ -78,7 +78,7 @@ public final class Reading implements AutoCloseable {
     }
   }
 
-  /** Acquires a reference. Returns false if the reading is closed. */
+  /** Acquires a reference. Returns false if the reader is closed. */
   public boolean hold() {
     return references.enter();
   }

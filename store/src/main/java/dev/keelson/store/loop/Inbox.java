@@ -5,10 +5,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
-/**
- * Passes items from any thread to a loop; many items that arrive together wake the loop once. The sender must limit how
- * many may wait.
- */
+/** Passes items from any thread to a loop, and wakes it once for each burst. The sender must limit their number. */
 public final class Inbox<T> {
   private final Queue<T> waiting = new ConcurrentLinkedQueue<>();
   private final AtomicBoolean woken = new AtomicBoolean();

@@ -18,7 +18,7 @@ public interface Loop extends AutoCloseable {
   /** Runs {@code task} once, after {@code delay}. Must be called on the loop. */
   Timer after(Duration delay, Runnable task);
 
-  /** Passes the future's result or failure to {@code taker} on the loop; the other argument is null. Thread-safe. */
+  /** Passes the future's result or failure to the callback on the loop; the other argument is null. Thread-safe. */
   default <T> void deliver(CompletableFuture<T> future, BiConsumer<@Nullable T, @Nullable Throwable> taker) {
     CompletableFuture<T> _ = future.whenComplete((value, failure) -> post(() -> taker.accept(value, failure)));
   }

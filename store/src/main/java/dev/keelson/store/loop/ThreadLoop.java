@@ -30,10 +30,7 @@ public final class ThreadLoop implements Loop {
   }
 
   /**
-   * Starts a loop.
-   *
-   * @param faults is called when a task throws; the loop has ended then, because the state that it owns can no longer
-   *     be trusted
+   * If a task throws, the loop ends, because its state can no longer be trusted, and the callback gets the exception.
    */
   public static ThreadLoop start(String name, Time time, Consumer<Throwable> faults) {
     var loop = new ThreadLoop(name, time, faults);

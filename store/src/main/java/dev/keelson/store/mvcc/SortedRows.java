@@ -26,18 +26,14 @@ public final class SortedRows {
   private boolean hasNoValues;
   private boolean dropped;
 
-  /**
-   * @param wireBytes the row's size in the response
-   */
+  /** A row with its size in the response. */
   private record Row(KeyValue kv, int wireBytes) {
     private long heldBytes() {
       return (long) ROW_OVERHEAD_BYTES + kv.wireSize();
     }
   }
 
-  /**
-   * @param wireBytesMax the response size above which the values are dropped
-   */
+  /** Values are dropped once the response exceeds {@code wireBytesMax}. */
   public SortedRows(RangeQuery query, long wireBytesMax) {
     this.query = query;
     this.max = Math.max(query.limit(), 0);

@@ -13,6 +13,7 @@ import java.util.OptionalInt;
 
 /**
  * Builds the key of every kind of row. One byte names the kind; all numbers are big-endian, so that rows sort by them.
+ * A "stamp" is a revision with its sub-revision.
  *
  * <pre>
  * a ‖ lease(8) ‖ user key               → nothing                     keys attached to a lease

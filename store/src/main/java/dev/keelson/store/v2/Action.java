@@ -17,7 +17,6 @@ public enum Action {
     this.word = word;
   }
 
-  /** Returns the name in JSON. */
   public String word() {
     return word;
   }

@@ -4,11 +4,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 
-/**
- * The values of the counters at one moment.
- *
- * @param counts one for each {@link TreeCounter}, in their order
- */
+/** The value of each {@link TreeCounter} at one moment, in the order of that enum. */
 public record TreeStats(List<Long> counts) {
   private static final List<TreeCounter> COUNTERS = List.of(TreeCounter.values());
 

@@ -3,11 +3,7 @@ package dev.keelson.api.etcd.answer;
 import dev.keelson.api.proto.etcd.ResponseHeader;
 import java.util.function.LongSupplier;
 
-/**
- * Creates the response headers of this member.
- *
- * @param term the current Raft term; called once for each header, so it must be cheap
- */
+/** Creates the response headers of this member. {@code term} is called for each header, so it must be cheap. */
 public record Headers(long clusterId, long memberId, LongSupplier term) {
   /** Returns a full header, which most responses have. */
   public ResponseHeader at(long revision) {

@@ -89,9 +89,7 @@ public final class AuthInterceptor implements ServerInterceptor, WatchAuthorizer
     return new PermittedCall<>(call, next.startCall(inner, headers), request -> check(request, headers, connection));
   }
 
-  /**
-   * Repeats the check only if the accounts have changed, since a token may expire while a large snapshot is written.
-   */
+  /** Repeats the check only if the accounts have changed, since a token may expire during a large snapshot. */
   private Supplier<CompletableFuture<Void>> checkAgain(Metadata headers, Attributes connection) {
     var admitted = accounts.now();
     return () -> accounts.now().equals(admitted)

@@ -22,11 +22,7 @@ import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
 
-/**
- * The keys that sign and verify tokens.
- *
- * @param signer empty for a member that only verifies tokens
- */
+/** The keys that sign and verify tokens. A member that only verifies them has no signer. */
 record JwtKeys(Optional<JWSSigner> signer, JWSVerifier verifier) {
   private static final String PRIVATE = "priv-key";
   private static final String PUBLIC = "pub-key";

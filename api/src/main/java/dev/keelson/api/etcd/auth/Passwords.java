@@ -26,9 +26,7 @@ public final class Passwords implements AutoCloseable {
   private final Readers thread = new Readers("password", 1, WAITING_MAX);
   private final PasswordCache verified = new PasswordCache();
 
-  /**
-   * @param cost the bcrypt cost; each increment doubles the time
-   */
+  /** Each increment of the bcrypt cost doubles the time. */
   Passwords(int cost) {
     this.cost = cost;
   }

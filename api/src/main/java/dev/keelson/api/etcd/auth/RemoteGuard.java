@@ -108,9 +108,7 @@ public final class RemoteGuard {
     });
   }
 
-  /**
-   * Compaction and hashes are not harmless: they cancel watches of reserved keys, or let a client test guessed values.
-   */
+  /** Excludes compaction, which cancels watches of reserved keys, and hashes, which let a client test guesses. */
   private static boolean isHarmless(Object request) {
     return switch (request) {
       case LeaseGrantRequest _, LeaseTimeToLiveRequest _, LeaseLeasesRequest _, MemberListRequest _, StatusRequest _,

@@ -61,9 +61,7 @@ final class SimpleTokens implements Tokens {
     }
   }
 
-  /**
-   * @param idleMax how long an unused token stays valid; each member tracks use separately
-   */
+  /** Each member tracks the idle time of a token separately. */
   SimpleTokens(Duration idleMax, WallTime time) {
     this.idleMax = idleMax;
     this.time = time;

@@ -16,9 +16,7 @@ public final class KeyDatabase implements AutoCloseable {
   private final Path work;
   private final RevisionSorter sorted;
 
-  /**
-   * @param directory a member's data directory, from which the next start removes leftover temporary files
-   */
+  /** Works in a member's data directory, from which the next start removes leftover temporary files. */
   public KeyDatabase(Path directory) throws IOException {
     this.work = Files.createTempDirectory(directory, SnapshotMethod.PREFIX);
     this.sorted = new RevisionSorter(work);

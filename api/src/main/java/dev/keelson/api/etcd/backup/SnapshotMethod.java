@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** {@code Maintenance.Snapshot}: sends the database in pieces, then its SHA-256, as etcd does. */
+/** {@code Maintenance.Snapshot}: sends the database in chunks, then its SHA-256, as etcd does. */
 public final class SnapshotMethod {
   private static final Logger LOG = LoggerFactory.getLogger(SnapshotMethod.class);
 

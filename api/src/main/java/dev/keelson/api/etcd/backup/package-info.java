@@ -1,6 +1,5 @@
 /**
- * Implements {@code Maintenance.Snapshot}, which sends the state of this member as a file that etcd's tools can
- * restore.
+ * Implements {@code Maintenance.Snapshot}, which sends this member's state as a file that etcd's tools can restore.
  *
  * <p>Start at {@link dev.keelson.api.etcd.backup.SnapshotMethod}. Each call has its own thread, which writes a file in
  * the data directory, from one view of the store, and deletes it after sending it.

@@ -15,9 +15,7 @@ public final class Readers implements Executor, AutoCloseable {
     this(name, count, Limits.READS_WAITING_MAX);
   }
 
-  /**
-   * @param waitingMax the queue length, lower for tasks that take longer than a read
-   */
+  /** {@code waitingMax} is the queue length, lower for tasks that take longer than a read. */
   public Readers(String name, int count, int waitingMax) {
     this.threads = new ThreadPoolExecutor(
         count,

@@ -136,11 +136,7 @@ public final class RatisInternals implements DirectLog {
     }
   }
 
-  /**
-   * Takes over the waiting of Ratis' applying thread.
-   *
-   * @param commands applies a committed entry with commands, on that thread
-   */
+  /** Installs an {@link ApplyLoop}, which calls {@code commands} on Ratis' applying thread for each committed entry. */
   public RatisInternals(RaftServer.Division division, Consumer<LogEntryProto> commands) {
     this.division = division;
     log = division.getRaftLog();

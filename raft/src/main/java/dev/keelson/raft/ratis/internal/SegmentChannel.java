@@ -42,8 +42,8 @@ final class SegmentChannel extends FileChannel {
   }
 
   /**
-   * Writes zeros up to the boundary after the next entries, in pieces as large as these. Linux caches a file in units
-   * of the size in which it was written, and examines a whole unit for every write.
+   * Writes zeros up to the boundary after the next entries, in chunks of their size. Linux caches a file in units of
+   * the size in which it was written, and examines a whole unit for every write.
    */
   private void preallocate(int entryBytes) throws IOException {
     int piece = Math.clamp(Integer.highestOneBit(entryBytes), PAGE_BYTES, ZEROS.capacity());

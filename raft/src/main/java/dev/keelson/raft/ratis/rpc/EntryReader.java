@@ -8,11 +8,7 @@ import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.server.raftlog.RaftLogIOException;
 
-/**
- * Reads as many entries of the log as one request can hold.
- *
- * @param unreadable gets the exception if an entry cannot be read
- */
+/** Reads as many log entries as one request can hold. Read failures are also passed to {@code unreadable}. */
 public record EntryReader(RaftLog log, Consumer<RaftLogIOException> unreadable) {
   /** The most entries in one request. They must fit into the follower's log queue, or its loop would block. */
   public static final int ENTRIES_MAX = RaftServerConfigKeys.Log.QUEUE_ELEMENT_LIMIT_DEFAULT / 2;

@@ -21,9 +21,7 @@ public final class OldCopyCheck {
   }
 
   /**
-   * Whether this member has all entries that it ever committed. If not, it exits.
-   *
-   * @param last the last entry that it has, in the log or in the state
+   * Whether the log or state, which ends at {@code last}, has all that this member ever committed. If not, it exits.
    */
   boolean isWhole(AppendEntriesRequestProto heartbeat, long last) {
     long had = Math.max(last, 0); // 0 also stands for a member of which nothing is known

@@ -58,11 +58,7 @@ final class OpenRequests {
     appends = 0;
   }
 
-  /**
-   * Forgets all open requests after the connection broke.
-   *
-   * @return the first entry that may not have arrived; empty if there is none
-   */
+  /** Forgets all open requests, and returns the first entry that may not have arrived, if there is any. */
   OptionalLong lost() {
     OptionalLong first = open.values().stream().flatMapToLong(request -> request.firstIndex().stream()).min();
     forget();

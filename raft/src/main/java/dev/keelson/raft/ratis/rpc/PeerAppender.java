@@ -427,7 +427,7 @@ final class PeerAppender extends LogAppenderBase {
     }
   }
 
-  /** A joining member that has the whole log gets no entry to confirm. What it has committed matches too. */
+  /** Returns the match index. For a joining member, which may get no entry to confirm, its commit index counts too. */
   private long match(AppendEntriesReplyProto reply) {
     return getLeaderState().isFollowerBootstrapping(getFollower()) && getFollower().hasAttemptedToInstallSnapshot()
         ? Math.max(reply.getMatchIndex(), reply.getFollowerCommit()) : reply.getMatchIndex();
@@ -437,7 +437,7 @@ final class PeerAppender extends LogAppenderBase {
     open.answered(sent);
   }
 
-  /** Entries sent after a rejected one will be rejected too. */
+  /** Continues at {@code next}, and drops the open requests, which the follower will reject too. */
   private synchronized void goBack(long next) {
     open.forget();
     getFollower().setNextIndex(next);

@@ -18,7 +18,7 @@ final class ChunkPump {
   interface Listener {
     void wrote(boolean written, long bytes);
 
-    /** The last piece has been written. */
+    /** The last chunk has been written. */
     void done();
 
     void failed(Throwable why);
@@ -42,7 +42,7 @@ final class ChunkPump {
     this.missing = message.wireSize();
   }
 
-  /** Creates the next piece if the client can receive more. */
+  /** Creates the next chunk if the client can receive more. */
   void fill() {
     if (producing || over || inFlight >= GrpcLimits.CHUNKS_IN_FLIGHT_BYTES_MAX
         || (inFlight > 0 && stream.isCrowded())) {

@@ -9,9 +9,8 @@ import io.netty.handler.codec.http2.Http2Headers;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Splits incoming bytes into messages, and delivers as many as were requested. While none is requested, the flow
- * control window is not renewed, so a client cannot send more than that ahead. Only the connection's event loop uses
- * it.
+ * Splits incoming bytes into messages, and delivers as many as were requested. Without demand, the flow control window
+ * is not renewed, which limits how far a client can send ahead. Only the connection's event loop uses it.
  */
 public final class MessageReader {
   /** Receives each message without its prefix. The buffer is valid only during the call. */
@@ -52,12 +51,7 @@ public final class MessageReader {
     }
   }
 
-  /**
-   * Fails a call whose client is too slow to finish a message.
-   *
-   * @param silent whether a call that has not begun its first message fails too
-   * @param scarce whether the server is short of memory
-   */
+  /** Fails a call whose client is too slow to finish a message or, if the flag says so, to start its first one. */
   public void failIfStalled(long beforeNanos, boolean silent, boolean scarce) {
     boolean begun = held != null || (silent && !opened);
     if (begun && awaitsData() && !stopped

@@ -17,8 +17,6 @@ public final class MessageReservation {
   private long coveredBytes;
 
   /**
-   * Creates an instance that has reserved nothing yet.
-   *
    * @param untilAnswered whether a message needs its memory until the call ends, not only until it is handed over
    * @param admitted runs when a message that had to wait may go on, on any thread
    */

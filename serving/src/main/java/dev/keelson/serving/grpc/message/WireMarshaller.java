@@ -3,10 +3,7 @@ package dev.keelson.serving.grpc.message;
 import io.grpc.MethodDescriptor;
 import java.io.InputStream;
 
-/**
- * Marks responses of a method as {@link WireMessage}s, which the server writes without going through an {@code
- * InputStream}.
- */
+/** Marks a method's responses as {@link WireMessage}s, which the server writes without an {@code InputStream}. */
 public final class WireMarshaller implements MethodDescriptor.Marshaller<WireMessage> {
   public static final WireMarshaller INSTANCE = new WireMarshaller();
 

@@ -23,7 +23,7 @@ public sealed interface WireMessage permits WireMessage.Whole, WireMessage.Chunk
    * the client can receive more. {@link #close} is called exactly once, also when the client disconnects.
    */
   non-sealed interface Chunked extends WireMessage, AutoCloseable {
-    /** Appends the next piece, some 64 KiB, to {@code out}. */
+    /** Appends the next chunk, about 64 KiB, to {@code out}. */
     void writeNext(ByteBuf out);
 
     @Override

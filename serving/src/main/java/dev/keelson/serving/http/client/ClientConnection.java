@@ -48,11 +48,7 @@ public final class ClientConnection implements AutoCloseable {
     return length.isPresent() ? new LimitedInput(in, length.getAsLong()) : in;
   }
 
-  /**
-   * Reads what follows a body that has been read to its end.
-   *
-   * @return whether another request may be sent
-   */
+  /** Consumes the end of a fully read body, and returns whether the connection can be reused. */
   public boolean finish(ResponseHead head) {
     if (head.first("connection").toLowerCase(Locale.ROOT).contains("close")) {
       return false;

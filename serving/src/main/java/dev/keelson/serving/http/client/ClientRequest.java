@@ -15,8 +15,6 @@ public final class ClientRequest {
   private final byte[] body;
 
   /**
-   * Creates a request.
-   *
    * @param target path and query, already percent-encoded
    * @param host the value of the {@code Host} header
    * @param body sent with a {@code Content-Length} header unless it is empty; not copied

@@ -7,10 +7,7 @@ import javax.net.ssl.SSLException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Closes a connection after an exception. Clients that reset a connection or send invalid frames are normal, and are
- * not logged.
- */
+/** Closes a connection after an exception. Resets and invalid frames are normal, and only logged at debug level. */
 public final class BrokenConnection {
   private static final Logger LOG = LoggerFactory.getLogger(BrokenConnection.class);
 

@@ -30,9 +30,7 @@ public final class ConnectionTracker {
   private CompletableFuture<Boolean> firstRequests = CompletableFuture.completedFuture(true);
   private int open;
 
-  /**
-   * @param handshakesMax the limit for TLS connections without a request, whose handshakes are expensive
-   */
+  /** {@code handshakesMax} limits the TLS connections without a request, whose handshakes are expensive. */
   public ConnectionTracker(int connectionsMax, int handshakesMax) {
     this.connectionsMax = connectionsMax;
     this.handshakesMax = handshakesMax;

@@ -64,7 +64,7 @@ public final class SlowReaders {
     bytes -= before == null ? 0 : before;
   }
 
-  /** Whether so much data waits that each response should have only one piece in flight. */
+  /** Whether so much data waits that each response should have only one chunk in flight. */
   public synchronized boolean isCrowded() {
     return bytes > bytesMax / 2;
   }

@@ -2,9 +2,7 @@ package dev.keelson.serving.http.connection;
 
 import io.netty.channel.Channel;
 
-/**
- * A connection in the {@link ConnectionTracker}. Written by the event loop unless stated otherwise, read by any thread.
- */
+/** A connection in the {@link ConnectionTracker}. Its event loop writes it, unless noted; any thread reads it. */
 public final class TrackedConnection {
   private final ConnectionTracker connectionTracker;
   private final Channel channel;

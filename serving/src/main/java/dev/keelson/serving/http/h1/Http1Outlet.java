@@ -8,10 +8,7 @@ import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
 import java.nio.charset.StandardCharsets;
 
-/**
- * Writes the pieces of one response to an HTTP/1.1 connection: as chunks, as plain bytes for a client of HTTP/1.0, or
- * not at all for a HEAD request.
- */
+/** Writes a streamed body on the event loop: as chunks, as plain bytes for HTTP/1.0, or not at all for HEAD. */
 record Http1Outlet(ChannelHandlerContext context, RequestHead request, Runnable ended) implements LoopStream.Outlet {
   private static final byte[] LINE_END = {'\r', '\n'};
   private static final byte[] LAST_CHUNK = "0\r\n\r\n".getBytes(StandardCharsets.US_ASCII);

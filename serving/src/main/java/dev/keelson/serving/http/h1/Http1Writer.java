@@ -11,10 +11,7 @@ import io.netty.channel.ChannelHandlerContext;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Writes responses to HTTP/1.1 connections, short ones as a single buffer. Shared by all connections; called on their
- * event loops.
- */
+/** Writes HTTP/1.1 responses, short ones as a single buffer. Shared by all connections, on their event loops. */
 public final class Http1Writer {
   /** A larger body is cheaper to send as a second buffer than to copy behind the head. */
   private static final int BODY_BYTES_COPIED_MAX = 16 << 10;

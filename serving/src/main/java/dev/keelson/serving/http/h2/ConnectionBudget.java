@@ -25,9 +25,7 @@ public final class ConnectionBudget {
   private boolean taking;
   private boolean closed;
 
-  /**
-   * @param begun runs when an incomplete request appears, at least if there was none before
-   */
+  /** The callback runs when the connection gets its first incomplete request, and possibly for later ones. */
   ConnectionBudget(RequestBudget requestBudget, OutboxBudget outboxBudget, Runnable begun) {
     this.outboxBudget = outboxBudget;
     this.requestBudget = requestBudget;
@@ -103,7 +101,7 @@ public final class ConnectionBudget {
     return requestBudget.large().reserve(largeRequests, bytes, later);
   }
 
-  /** Whether others wait for memory that was given to this connection or another one. */
+  /** Whether any request is waiting for a memory reservation. */
   public boolean isMemoryWanted() {
     return requestBudget.large().isFull();
   }

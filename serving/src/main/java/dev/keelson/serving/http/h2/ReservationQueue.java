@@ -69,9 +69,7 @@ public final class ReservationQueue {
     }
   }
 
-  /**
-   * @param later runs on any thread when the memory is granted, unless it is granted at once
-   */
+  /** The callback runs on any thread when the memory is granted, unless it is granted at once. */
   synchronized Reservation reserve(Share share, long size, Runnable later) {
     var reservation = new Reservation(share, size, later);
     if (!admit(reservation)) {

@@ -3,7 +3,7 @@ package dev.keelson.serving.http.h2;
 import io.netty.handler.codec.http2.Http2Exception;
 import io.netty.handler.codec.http2.StreamByteDistributor;
 
-/** Resets the ping strikes when data is actually sent, because clients that measure bandwidth ping for each piece. */
+/** Resets the ping strikes when data is actually sent, because clients that measure bandwidth ping for each frame. */
 record SentBytes(StreamByteDistributor shares, PingStrikes strikes) implements StreamByteDistributor {
   @Override
   public void updateStreamableBytes(StreamState state) {

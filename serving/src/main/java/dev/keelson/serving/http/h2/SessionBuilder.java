@@ -8,9 +8,7 @@ import io.netty.handler.codec.http2.Http2ConnectionEncoder;
 import io.netty.handler.codec.http2.Http2Settings;
 import io.netty.handler.codec.http2.UniformStreamByteDistributor;
 
-/**
- * Creates sessions with Netty's protection against floods of empty frames, continuations, control frames and resets.
- */
+/** Creates sessions with Netty's protection against floods of empty, continuation, control and reset frames. */
 public final class SessionBuilder extends AbstractHttp2ConnectionHandlerBuilder<Session, SessionBuilder> {
   private final SessionSettings limits;
   private final StreamRouter router;

@@ -5,10 +5,10 @@ import io.netty.buffer.ByteBuf;
 /** Receives what a client sends on one stream. Called on the event loop only. */
 public interface StreamReader {
   /**
-   * Receives a piece of the body, which is valid only during the call. Its bytes count against the client's window
+   * Receives a chunk of the body, which is valid only during the call. Its bytes count against the client's window
    * until {@link Stream#consumed} gives them back.
    *
-   * @param last whether the client sends nothing after this piece
+   * @param last whether the client sends nothing after this chunk
    */
   void received(ByteBuf piece, boolean last);
 

@@ -6,11 +6,6 @@ import org.jspecify.annotations.Nullable;
 /** Chooses the reader of a new stream. Called on the event loop. */
 @FunctionalInterface
 public interface StreamRouter {
-  /**
-   * Returns the reader of a new stream.
-   *
-   * @param last whether the request has no body
-   * @return null if the stream has been answered and its body is not needed
-   */
+  /** Returns the reader, or null if the stream already has its response. {@code last} means that there is no body. */
   @Nullable StreamReader open(Stream stream, Http2Headers headers, boolean last);
 }

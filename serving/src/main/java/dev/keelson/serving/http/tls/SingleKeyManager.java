@@ -9,9 +9,7 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedKeyManager;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A key manager with a single key. As the JDK requires, it returns null if that key does not have the requested type.
- */
+/** A key manager with a single key. As the JDK requires, it returns null if the key lacks the requested type. */
 final class SingleKeyManager extends X509ExtendedKeyManager {
   private static final String ALIAS = "server";
 

@@ -88,7 +88,7 @@ public final class Tls implements TlsEngines {
     return engine;
   }
 
-  /** An operator may have switched some off in java.security. */
+  /** Returns the ciphers that java.security has not disabled, fastest first. */
   private static String[] ciphers(SSLEngine engine) {
     var supported = Arrays.asList(engine.getSupportedCipherSuites());
     return CIPHERS.stream().filter(supported::contains)

@@ -25,9 +25,7 @@ final class Nodes {
   private final NodeLookup nodeLookup;
   private final ExpiryFloor floor;
 
-  /**
-   * @param index supplies the index of the last complete change
-   */
+  /** {@code index} supplies the index of the last complete change. */
   Nodes(TreeRows rows, RecentNodes recent, LongSupplier index, ExpiryFloor floor) {
     this.rows = rows;
     this.recent = recent;

@@ -4,11 +4,7 @@ import dev.keelson.store.v2.TreeRefusal;
 
 /** The client of one watch. Called by the hub's loop; must not block. */
 public interface TreeSink {
-  /**
-   * The watch is registered. Called first, even if there is an event already.
-   *
-   * @param index the tree's present index
-   */
+  /** Called first, with the tree's current index, even if there is an event already. */
   void registered(TreeWatcher watcher, long index);
 
   /** The watch was refused, because the requested history is gone. No other call follows. */

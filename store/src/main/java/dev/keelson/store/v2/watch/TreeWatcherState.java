@@ -3,11 +3,7 @@ package dev.keelson.store.v2.watch;
 import dev.keelson.store.v2.TreeEvent;
 import dev.keelson.store.v2.TreePath;
 
-/**
- * What a registered watcher waits for.
- *
- * @param fromIndex the first index to deliver; earlier events precede the request, or were searched already
- */
+/** What a registered watcher waits for. Events before {@code fromIndex} precede the request, or were searched. */
 record TreeWatcherState(TreeWatchRequest request, long fromIndex, TreeSink sink) {
   TreePath path() {
     return request.path();

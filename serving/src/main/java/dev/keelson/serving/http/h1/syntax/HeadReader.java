@@ -11,9 +11,7 @@ final class HeadReader {
   private final int end;
   private int at;
 
-  /**
-   * @param end the offset after the empty line that ends the head
-   */
+  /** {@code end} is the offset after the empty line that ends the head. */
   HeadReader(byte[] bytes, int from, int end) {
     this.bytes = bytes;
     this.at = from;

@@ -2,11 +2,7 @@ package dev.keelson.serving.http.h1.syntax;
 
 import org.jspecify.annotations.Nullable;
 
-/**
- * A request without its body.
- *
- * @param isHttp10 whether it is HTTP/1.0
- */
+/** A request without its body. */
 public record RequestHead(String method, String target, boolean isHttp10, Fields fields) {
   /** URLs longer than this do not pass common proxies either. */
   static final int TARGET_BYTES_MAX = 16 << 10;
