@@ -1,9 +1,6 @@
 package dev.keelson.etcdctl.go;
 
-/**
- * Parses a text from left to right, like a format of Go's {@code Sscanf}, until the first mismatch. Only the main
- * thread uses it.
- */
+/** Parses text like Go's {@code Sscanf}, from left to right until a mismatch. Only the main thread uses it. */
 public final class GoScan {
   private final String text;
   private int at;

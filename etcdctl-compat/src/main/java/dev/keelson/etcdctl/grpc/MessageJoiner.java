@@ -16,7 +16,7 @@ final class MessageJoiner {
     this.bytesMax = bytesMax;
   }
 
-  /** Adds the next piece. Call it only after {@link #next()} has returned null. */
+  /** Adds the payload of a DATA frame. Call it only after {@link #next()} has returned null. */
   void add(ByteBuffer newPiece) {
     piece = newPiece;
   }

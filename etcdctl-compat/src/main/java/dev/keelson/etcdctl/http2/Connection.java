@@ -41,11 +41,7 @@ public final class Connection implements Closeable {
     return connection;
   }
 
-  /**
-   * Reconstructs the first exchanges of a closed connection of {@code etcdctl-quick}.
-   *
-   * @param received the recorded bytes from the server
-   */
+  /** Reconstructs the first exchanges of a closed {@code etcdctl-quick} connection from the bytes it received. */
   public static List<Exchange> replay(InputStream received, int count) throws IOException {
     var connection = new Connection(() -> {}, OutputStream.nullOutputStream());
     var exchanges = new ArrayList<Exchange>();

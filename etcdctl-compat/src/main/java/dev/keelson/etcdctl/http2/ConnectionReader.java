@@ -29,9 +29,7 @@ final class ConnectionReader {
     this.pings = pings;
   }
 
-  /**
-   * Must be called before {@link #run}: reads the server's first frame, which contains its settings (RFC 9113 §3.4).
-   */
+  /** Reads the server's first frame, its settings (RFC 9113 §3.4). Must be called before {@link #run}. */
   void readPreface() throws IOException {
     var first = frames.read();
     if (first.type() != Frame.SETTINGS || first.has(Frame.ACK)) {

@@ -85,7 +85,7 @@ final class SendWindows {
     }
   }
 
-  /** A changed setting counts for the open streams as well, and may leave them below zero (RFC 9113 §6.9.2). */
+  /** Applies a new initial window size to open streams too, which may make windows negative (RFC 9113 §6.9.2). */
   void resize(long newInitial) {
     windows.lock();
     try {

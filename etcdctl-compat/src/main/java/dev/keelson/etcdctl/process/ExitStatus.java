@@ -15,7 +15,7 @@ public record ExitStatus(int bits) {
     return (bits & SIGNAL) != 0;
   }
 
-  /** After a signal, Go has -1, which a shell sees as 255. */
+  /** Returns the exit code; 255 after a signal, which is how a shell sees Go's -1. */
   public int code() {
     return isSignaled() ? 255 : bits >> 8;
   }

@@ -31,7 +31,7 @@ final class Posix {
   /** More than any of the opaque structures needs. */
   private static final int STRUCTURE_BYTES = 1024;
   private static final int REGISTERS = 6;
-  /** Linking a signature takes tens of milliseconds. Integers and pointers share registers, so all calls use one. */
+  /** One handle for all calls, as linking takes tens of milliseconds. Integers and pointers share registers. */
   private static final MethodHandle CALL = Linker.nativeLinker().downcallHandle(
       FunctionDescriptor.of(JAVA_LONG, JAVA_LONG, JAVA_LONG, JAVA_LONG, JAVA_LONG, JAVA_LONG, JAVA_LONG));
 

@@ -18,11 +18,7 @@ public final class Started {
 
   private Started() {}
 
-  /**
-   * The arguments after the program's name, as bytes from the kernel.
-   *
-   * @param read the same arguments as Java decoded them
-   */
+  /** Returns the arguments that Java decoded as {@code read}, with any invalid UTF-8 bytes restored. */
   public static List<String> arguments(String[] read) {
     var words = List.of(read);
     if (words.stream().allMatch(Started::isWhole)) {

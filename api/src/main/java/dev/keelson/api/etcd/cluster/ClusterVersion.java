@@ -61,7 +61,7 @@ public final class ClusterVersion {
     return older.isEmpty() && !store.isDowngrading() ? ServerVersion.MINOR : ServerVersion.PREVIOUS_MINOR;
   }
 
-  /** Returns the page {@code /version}. */
+  /** Returns the body of {@code /version}. */
   public CompletableFuture<String> page() {
     return minor().thenApply(minor -> "{\"etcdserver\":\"%s\",\"etcdcluster\":\"%s.0\",\"storage\":\"%s\"}"
         .formatted(ServerVersion.SERVER, minor, ServerVersion.storage(store.isDowngrading())));

@@ -29,12 +29,7 @@ public final class MemberChanges {
   private final Duration timeout;
   private final MajorityCheck check;
 
-  /**
-   * Creates the membership operations of this member.
-   *
-   * @param strict whether to refuse changes that would lose the majority
-   * @param timeout the timeout of a query to the leader
-   */
+  /** If {@code strict}, refuses changes that would lose the majority. {@code timeout} is for leader queries. */
   public MemberChanges(
       Backend backend, ClusterFormat format, boolean strict, int learnersMax, WallTime time, Duration timeout) {
     this.backend = backend;
@@ -100,7 +95,6 @@ public final class MemberChanges {
         : CompletableFuture.completedFuture(outcome));
   }
 
-  /** Changes the peer URLs of a member. */
   public CompletableFuture<Outcome> move(long id, List<String> peerUrls) {
     return change(id, new Command.ChangeMember(id, peerUrls));
   }

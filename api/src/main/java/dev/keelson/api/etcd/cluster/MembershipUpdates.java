@@ -46,9 +46,7 @@ public final class MembershipUpdates implements CommitListener {
     publish();
   }
 
-  /**
-   * Keeps the role if this member is not listed, since the log's early member lists lack a member that joined later.
-   */
+  /** Keeps the role if this member is not listed: early member lists in the log lack members that joined later. */
   private void noteRole(List<Member> members) {
     members.stream().filter(member -> member.id() == selfId).forEach(self -> learner.set(self.learner()));
   }

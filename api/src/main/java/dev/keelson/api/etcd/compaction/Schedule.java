@@ -11,11 +11,7 @@ sealed interface Schedule permits PeriodicSchedule, RevisionSchedule {
   /** Whether the first check is immediate, to take the first sample, rather than after one step. */
   boolean checksAtOnce();
 
-  /**
-   * Records the current revision, and returns the revision to compact to if a compaction is due.
-   *
-   * @param leads whether this member is the leader; followers only record
-   */
+  /** Records the current revision. On the leader, returns the revision to compact to if a compaction is due. */
   OptionalLong check(long nowNanos, long revision, boolean leads);
 
   /** Records that the requested compaction has succeeded, or had been done before. */

@@ -35,12 +35,7 @@ public record ClientSettings(
   /** The {@code --grpc-keepalive-...} settings. */
   public record KeepAlive(Duration intervalMin, Duration interval, Duration timeout) {}
 
-  /**
-   * Restrictions for web pages that use this member; {@code *} means all. Empty if the flag is not given.
-   *
-   * @param origins the origins that may read responses
-   * @param hosts allowed names of this server without TLS
-   */
+  /** The values of {@code --cors} and {@code --host-whitelist}; {@code *} means all. Empty if the flag is unset. */
   public record Pages(Set<String> origins, Set<String> hosts) {
     public Pages {
       origins = Set.copyOf(origins);

@@ -13,10 +13,7 @@ import picocli.CommandLine.Model.ArgGroupSpec;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
-/**
- * Parses the command line in Go's style: {@code --name x}, {@code --name=x}, {@code -name x}. The last value of a flag
- * wins.
- */
+/** Parses Go-style flags: {@code --name x}, {@code --name=x}, {@code -name x}. The last value of a flag wins. */
 final class CommandLineFlags {
   private static final int HELP_COLUMNS = 110;
 

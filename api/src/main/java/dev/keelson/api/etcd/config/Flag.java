@@ -10,7 +10,7 @@ import java.util.Locale;
  * @param help one sentence
  */
 record Flag(String name, Kind kind, String initial, Area area, Meaning meaning, String help) {
-  /** What its value looks like. */
+  /** The type of the flag's value. */
   enum Kind {
     TEXT("<text>"),
     /** Takes no value when true. */
@@ -54,7 +54,7 @@ record Flag(String name, Kind kind, String initial, Area area, Meaning meaning, 
     }
   }
 
-  /** The effect of setting it. */
+  /** Whether this server supports the flag. */
   enum Meaning {
     /** It does what it does in etcd. */
     HERE,

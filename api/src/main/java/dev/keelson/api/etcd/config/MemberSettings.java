@@ -7,11 +7,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 
-/**
- * Settings that concern only this member.
- *
- * @param logDirectory the directory of the Raft log; empty to use the data directory
- */
+/** Settings of this member alone. If {@code logDirectory} is empty, the Raft log is in the data directory. */
 public record MemberSettings(
     String name,
     Path dataDirectory,

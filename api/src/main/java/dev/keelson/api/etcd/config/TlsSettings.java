@@ -33,12 +33,7 @@ public record TlsSettings(
     }
   }
 
-  /**
-   * The allowed TLS versions and cipher suites.
-   *
-   * @param protocols Java's names of the versions
-   * @param ciphers the TLS 1.2 cipher suites; empty for the defaults
-   */
+  /** The allowed TLS versions, by Java's names, and TLS 1.2 cipher suites (empty for the defaults). */
   public record Dialect(List<String> protocols, List<String> ciphers) {
     public Dialect {
       protocols = List.copyOf(protocols);

@@ -15,7 +15,7 @@ import io.grpc.Status;
 import java.io.IOException;
 import java.util.Optional;
 
-/** Serves {@code /ui/session}, and finds the user of a request. */
+/** Serves {@code /ui/session}, and finds the user of a request. Thread-safe. */
 record SessionPage(Auth auth, Sessions sessions) {
   private static final String MODE = "store";
   private static final ConsoleCookie COOKIE = ConsoleCookie.session(MODE);

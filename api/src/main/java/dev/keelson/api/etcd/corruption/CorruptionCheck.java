@@ -93,9 +93,7 @@ public final class CorruptionCheck {
     });
   }
 
-  /**
-   * @param checked the compacted revision at the last conclusive check
-   */
+  /** Polls until the compacted revision differs from {@code checked}, that of the last conclusive check. */
   private void awaitCompaction(long checked) {
     loop.after(settings.compactionInterval(), () -> {
       if (compactedTo() == checked) {
@@ -113,7 +111,7 @@ public final class CorruptionCheck {
     }
   }
 
-  /** Never fails: an alarm that could not be raised leaves the verdict open. */
+  /** Never fails: an alarm that could not be raised makes the check inconclusive. */
   private CompletableFuture<Poll.Result> check() {
     return hashes.compare().thenCompose(result -> actOn(result).thenApply(_ -> result))
         .exceptionally(CorruptionCheck::failed);

@@ -37,7 +37,7 @@ enum Verdict {
     return !differing.isEmpty() && agreeing + differing.size() == voters ? SPLIT : OPEN;
   }
 
-  /** The same entries give the same revision, and more entries give no lower one. */
+  /** Whether the samples conflict: the hashes differ, or the revisions contradict the applied indexes. */
   private static boolean differ(HashSample own, HashSample other) {
     return (other.appliedIndex() >= own.appliedIndex() && other.revision() < own.revision())
         || (other.appliedIndex() <= own.appliedIndex() && other.revision() > own.revision())

@@ -10,9 +10,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Streams a response that is too large for memory: the next piece is read when the previous one has been sent. A
- * disconnect must also close the message, so reader threads and the connection's event loop use it under this object's
- * lock.
+ * Streams a response that is too large for memory, reading a chunk when the previous one has been sent. Reader threads
+ * use it under its lock, as does the connection's event loop, which closes the message after a disconnect.
  */
 final class ChunkedAnswer {
   private static final Logger LOG = LoggerFactory.getLogger(ChunkedAnswer.class);

@@ -30,7 +30,7 @@ record Conversation(WebSocket socket, InProcessCall<?, ?> call, Reader reader) {
     }
   }
 
-  /** Still reads the client's close frame. */
+  /** Discards further messages, but keeps reading in order to receive the client's close frame. */
   private void ignore() {
     socket.next(_ -> ignore());
   }

@@ -16,7 +16,7 @@ public final class ErrorBody {
         .closeObject().bytes();
   }
 
-  /** Returns the last line of a stream. */
+  /** Returns the line that ends a failed stream. */
   static byte[] last(Status status) {
     return new GoJson().openObject().name("error").openObject()
         .name("grpc_code").number(status.getCode().value())

@@ -96,7 +96,7 @@ public final class Gateway implements HttpHandler {
         () -> replies.whole(Texts.bytes("Not Found")));
   }
 
-  /** Calls the service with the requests of {@code body}, and passes the call to {@code begun}. */
+  /** Calls the service with the requests of {@code body}, and passes the started call to the callback. */
   private <Q, R> void run(
       HttpCall call, Attributes connection, ServerMethodDefinition<Q, R> definition, byte[] body, Replies replies,
       Consumer<InProcessCall<Q, R>> begun) {

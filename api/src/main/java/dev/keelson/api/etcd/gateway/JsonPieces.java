@@ -19,7 +19,7 @@ final class JsonPieces {
   private final Descriptor type;
   private final GoJson json = new GoJson().openObject();
   private byte[] rest = {};
-  /** The list that is being written. */
+  /** The repeated field whose JSON array is open. */
   private @Nullable FieldDescriptor open;
 
   JsonPieces(Descriptor type) {

@@ -58,7 +58,7 @@ final class Requests {
       throw new BadJson("unexpected EOF");
     } catch (JsonProcessingException malformed) {
       throw new BadJson(reason(malformed, body));
-    } catch (CharConversionException _) { // Jackson takes leading zeros for UTF-32
+    } catch (CharConversionException _) { // Jackson mistakes leading zero bytes for UTF-32
       throw new BadJson(unexpectedCharacter((char) 0));
     } catch (IOException impossible) { // the body is in memory
       throw new UncheckedIOException(impossible);

@@ -106,9 +106,7 @@ final class ClientWatcher {
     session.send(part.build());
   }
 
-  /**
-   * @param requested true if it responds to a progress request, possibly another client's; false if periodic
-   */
+  /** {@code requested} is true for the response to any client's progress request, and false for periodic ones. */
   void progress(WatchResponse response, boolean requested) {
     long revision = response.getHeader().getRevision();
     if (requested) {

@@ -27,10 +27,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 
-/**
- * The proxy's HTTP pages. As in etcd, {@code /metrics} is that of a member, and the proxy's own metrics are at {@code
- * /proxy/metrics}.
- */
+/** The HTTP endpoints. As in etcd, {@code /metrics} is a member's, and {@code /proxy/metrics} the proxy's own. */
 record ProxyPages(
     Channel members, Supplier<List<URI>> endpoints, SSLContext tls, Registry registry, Executor blocking)
     implements HttpHandler {

@@ -17,9 +17,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 final class Relay<Q, A> extends ServerCall.Listener<Q> {
   private final ServerCall<Q, A> client;
   private final ClientCall<Q, A> member;
-  /**
-   * Set while the next message in that direction waits for its receiver. The thread that clears it reads that message.
-   */
+  /** Set while the receiver is not ready. The thread that clears a flag requests the next message. */
   private final AtomicBoolean requestWaits = new AtomicBoolean();
   private final AtomicBoolean responseWaits = new AtomicBoolean();
 

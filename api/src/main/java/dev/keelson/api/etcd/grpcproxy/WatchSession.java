@@ -170,7 +170,7 @@ final class WatchSession extends ServerCall.Listener<WatchRequest> {
     }
   }
 
-  /** As in etcd, a progress request stays unanswered unless one revision is true for all watchers of the stream. */
+  /** As in etcd, a progress request stays unanswered unless one revision is valid for all watchers of the stream. */
   void progressed(ClientWatcher watcher, WatchResponse response) {
     if (!unanswered.remove(watcher)) {
       return;

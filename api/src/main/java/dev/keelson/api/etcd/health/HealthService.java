@@ -43,7 +43,7 @@ public final class HealthService extends HealthGrpc.HealthImplBase {
     answer.onNext(response(status.get()));
   }
 
-  /** Reports to all clients that check or watch the health that this server is stopping. */
+  /** Reports NOT_SERVING to current watchers and all later checks. */
   public void stop() {
     status.set(ServingStatus.NOT_SERVING);
     watchers.forEach(watcher -> watcher.onNext(response(ServingStatus.NOT_SERVING)));

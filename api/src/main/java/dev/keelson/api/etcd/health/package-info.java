@@ -3,7 +3,7 @@
  *
  * <p>Start at {@link dev.keelson.api.etcd.health.HealthService}, which is thread-safe.
  *
- * <p>Must not know: the store, the cluster. etcd's own health pages are in {@link dev.keelson.api.etcd.ops}.
+ * <p>Must not know: the store, the cluster. etcd's own health endpoints are in {@link dev.keelson.api.etcd.ops}.
  */
 @NullMarked
 package dev.keelson.api.etcd.health;

@@ -54,7 +54,7 @@ final class Checks {
         return Optional.of(EtcdError.EMPTY_KEY);
       }
     }
-    // Nested transactions get the rest of the budget.
+    // Nested transactions share the limit on operations.
     int left = opsMax - ops;
     return operations(txn.getSuccessList(), left).or(() -> operations(txn.getFailureList(), left));
   }

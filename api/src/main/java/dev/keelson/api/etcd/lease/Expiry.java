@@ -17,8 +17,8 @@ import java.util.function.LongConsumer;
  * Proposes to revoke expired leases while this member leads. Only the {@link LeaseKeeper}'s loop uses it.
  *
  * <p>It sleeps until the first lease expires, so it does nothing on a member without leases or leadership. Before it
- * revokes a lease, it confirms with a majority that it still leads, because the clock of a former leader does not
- * count. The lessor reports a lease again if its revocation failed.
+ * revokes a lease, it confirms with a majority that it still leads, because a former leader may have missed renewals.
+ * The lessor reports a lease again if its revocation failed.
  */
 final class Expiry {
   private static final long NEVER = Long.MAX_VALUE;
@@ -38,9 +38,6 @@ final class Expiry {
   private int inFlight;
   private long term;
 
-  /**
-   * @param revocationFailed is notified of expired leases whose revocation failed
-   */
   Expiry(Loop loop, Time time, Lessor lessor, ReplicatedLeases replicated, boolean checkpoints, WorkMetrics work,
       LongConsumer revocationFailed) {
     this.loop = loop;

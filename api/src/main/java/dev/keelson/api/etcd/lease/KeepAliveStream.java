@@ -15,7 +15,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
 /**
- * One {@code Lease.LeaseKeepAlive} stream. Each request gets one response, in order; several may be on their way to the
+ * One {@code Lease.LeaseKeepAlive} stream. Each request gets one response, in order; several may be in flight to the
  * leader. After the client's half-close, the stream ends with the last response.
  *
  * <p>Messages arrive on the event loop. Everything is sent by the steps of {@link OrderedSteps}, which also own the

@@ -3,15 +3,12 @@ package dev.keelson.api.etcd.lease;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 
-/**
- * Runs asynchronous steps one after the other, each when its future has completed. Any thread may add steps; no thread
- * waits.
- */
+/** Runs steps in order, each when its future has completed. Thread-safe and non-blocking. */
 final class OrderedSteps {
   private final AtomicReference<CompletableFuture<Boolean>> last =
       new AtomicReference<>(CompletableFuture.completedFuture(true));
 
-  /** Runs {@code step} after all steps before, and after {@code ready} has completed one way or the other. */
+  /** Runs {@code step} after all earlier steps, once {@code ready} has succeeded or failed. */
   void add(CompletableFuture<?> ready, Runnable step) {
     var done = new CompletableFuture<Boolean>();
     CompletableFuture<Boolean> before = last.getAndSet(done);

@@ -19,7 +19,7 @@ record ReplicatedLeases(Store store, Replica replica, Duration timeout) {
     }
   }
 
-  /** The clock of a former leader does not count, so the command is bound to the term. */
+  /** Proposes a command that applies only in {@code term}, because a former leader's expiry times are stale. */
   CompletableFuture<Reply> propose(long term, Command command) {
     return replica.proposeInTerm(term, command, timeout);
   }

@@ -36,7 +36,7 @@ public record DamagedMember(Path dataDirectory, String logDirectory) {
     return DamagedData.explains(failure);
   }
 
-  /** Whether the text of a failure says that the member's files are sound, but its keys differ from the majority's. */
+  /** Whether a failure message says that the member's files are intact, but its keys differ from the majority's. */
   public static boolean hasWrongKeys(String damage) {
     return damage.contains(CorruptionCheck.INCONSISTENT);
   }
@@ -80,8 +80,8 @@ public record DamagedMember(Path dataDirectory, String logDirectory) {
   }
 
   /**
-   * Moves store and log to {@code copy}, and makes this the directory of one of {@code members}. Can be repeated until
-   * that member starts.
+   * Moves store and log to {@code copy}, and gives the directory the identity of {@code memberId}. Can be repeated
+   * until that member starts.
    *
    * @param locked the data directory
    */

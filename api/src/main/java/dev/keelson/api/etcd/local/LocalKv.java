@@ -45,9 +45,7 @@ public final class LocalKv {
   private final LongSupplier randomIds;
   private final Optional<Compare> fence;
 
-  /**
-   * @param randomIds a thread-safe source of random lease IDs
-   */
+  /** {@code randomIds} supplies lease IDs, and must be thread-safe. */
   public LocalKv(Backend backend, SpaceGuard space, WatchHub hub, LongSupplier randomIds) {
     this.backend = backend.withGrace(Limits.GRACE);
     this.probes = backend.reads();
@@ -77,9 +75,7 @@ public final class LocalKv {
     return new Compare(key, Compare.Target.MOD, Compare.Relation.EQUAL, revision, Bytes.EMPTY);
   }
 
-  /**
-   * Returns the whole state, for a backup. Unlike the other methods, this one waits for a majority, for a limited time.
-   */
+  /** Returns the whole state, for a backup. Unlike the other methods, it blocks, with a timeout, for a majority. */
   public StoreState state() throws IOException, InterruptedException {
     return StoreState.of(backend);
   }

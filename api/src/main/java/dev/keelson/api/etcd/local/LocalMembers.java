@@ -110,7 +110,7 @@ public final class LocalMembers {
     return changes.promote(id).thenAccept(ClusterService::changed);
   }
 
-  /** Changes a member's peer URLs, which are valid and sorted. */
+  /** {@code peerUrls} must be valid and sorted. */
   public CompletableFuture<Void> move(long id, List<String> peerUrls) {
     return changes.move(id, peerUrls).thenAccept(ClusterService::changed);
   }

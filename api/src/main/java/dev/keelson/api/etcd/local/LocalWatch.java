@@ -46,7 +46,7 @@ public final class LocalWatch implements AutoCloseable {
     inbox.arrived.add(new LocalChange.Closed());
   }
 
-  /** Filled by the hub's loop. It refuses events when full, and the final messages come once, so it is bounded. */
+  /** Filled by the hub's loop. Bounded: it refuses events when full, and final messages are added only once. */
   private static final class Inbox implements WatchSink {
     private final LinkedBlockingQueue<LocalChange> arrived = new LinkedBlockingQueue<>();
     private final AtomicBoolean waitsForSpace = new AtomicBoolean();

@@ -67,7 +67,7 @@ public final class MemberReports {
     handlers.put(prefix, handler);
   }
 
-  /** Adds the report and the registered handlers to the other pages of the peer port. */
+  /** Adds the report and the registered handlers to the other HTTP endpoints of the peer port. */
   public PeerPages pages(PeerPages others, Executor readers) {
     return (method, path) -> {
       for (var handler : handlers.entrySet()) {
@@ -131,7 +131,7 @@ public final class MemberReports {
     return fetch(member.peerUrls(), timeout);
   }
 
-  /** Returns the newest data format that another member reads; the first if it reports none. Blocks. */
+  /** Returns the newest data format that another member reads; format 1 if it reports none. Blocks. */
   public int newestFormat(Member member) throws IOException {
     return fetch(member.peerUrls(), FORMAT_ANSWER_MAX).path(NEWEST_FORMAT).asInt(DataFormat.FIRST);
   }

@@ -37,9 +37,7 @@ record Downgrade(Backend backend, ClusterVersion version) implements Verb<Downgr
     };
   }
 
-  /**
-   * Returns the cluster version, if the downgrade is possible. Unlike in etcd, it is also possible during an upgrade.
-   */
+  /** Returns the cluster version if the downgrade is possible. Unlike etcd, allows it during an upgrade. */
   private CompletableFuture<String> validate(String target) {
     var parts = VERSION.matcher(target);
     if (!parts.matches()) {
@@ -57,7 +55,7 @@ record Downgrade(Backend backend, ClusterVersion version) implements Verb<Downgr
     });
   }
 
-  /** The format can rise between the validation and the mark, but not after the mark. */
+  /** Sets the downgrade mark, and clears it again if the format has risen since the validation. */
   private CompletableFuture<Void> enable() {
     return change(DowngradeMark.set(), EtcdError.DOWNGRADE_IN_PROGRESS).thenCompose(_ -> {
       if (backend.store().format() < DataFormat.THIRD) {

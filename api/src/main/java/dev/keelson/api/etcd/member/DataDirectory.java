@@ -18,7 +18,7 @@ import java.util.Optional;
 /**
  * {@code <data-dir>/member}: the identity, the store and the Raft log, locked against a second process.
  *
- * <p>The operating system releases the lock when the process exits. Instances have no mutable fields.
+ * <p>The operating system releases the lock when the process exits. Thread-safe.
  */
 public final class DataDirectory implements AutoCloseable {
   private final Path member;

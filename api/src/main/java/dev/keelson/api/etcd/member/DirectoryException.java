@@ -1,9 +1,6 @@
 package dev.keelson.api.etcd.member;
 
-/**
- * The data directory, or the description of the cluster, cannot be used. The message is one sentence that also says
- * what to do.
- */
+/** The data directory or the cluster configuration is unusable. The message is one sentence, with the remedy. */
 public final class DirectoryException extends Exception {
   private static final long serialVersionUID = 1L;
 

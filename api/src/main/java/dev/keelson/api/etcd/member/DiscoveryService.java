@@ -32,7 +32,7 @@ record DiscoveryService(DiscoveryRegistry keys, String memberId) {
   Map<String, List<String>> join(String self) throws DirectoryException {
     try {
       int size = size();
-      var _ = retried(() -> members(size)); // a full cluster takes no registration
+      var _ = retried(() -> members(size)); // fails before registering if the cluster is full
       register(self);
       var members = retried(() -> members(size));
       while (members.entries().size() < size) {

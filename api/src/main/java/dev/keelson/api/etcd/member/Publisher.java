@@ -60,7 +60,7 @@ public final class Publisher {
     if (failure.getCause() instanceof ReplicationException cause && cause.kind() == ReplicationException.Kind.STOPPED) {
       return CompletableFuture.failedFuture(cause);
     }
-    if (!replica.isAside()) { // when aside, each attempt fails at once, and warnings would fill the disk
+    if (!replica.isAside()) { // after stepping aside, each attempt fails at once, and warnings would fill the disk
       LOG.atWarn()
           .addKeyValue("local-member-id", Long.toHexString(identity.memberId()))
           .addKeyValue("error", String.valueOf(failure.getMessage()))

@@ -19,9 +19,7 @@ import java.util.stream.StreamSupport;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Reads the members of a running cluster that this member joins, from {@code /members} on the peer port of another one.
- */
+/** The members of the cluster that this member joins, read from {@code /members} on another member's peer port. */
 public record RunningCluster(long clusterId, List<Member> members) {
   /** Names the data format in use, unless that is the first. */
   public static final String FORMAT_HEADER = "X-Keelson-Data-Format";
@@ -39,11 +37,7 @@ public record RunningCluster(long clusterId, List<Member> members) {
     members = List.copyOf(members);
   }
 
-  /**
-   * Queries the URLs in order until one responds. Blocks.
-   *
-   * @param tls the TLS settings for https and unixs URLs
-   */
+  /** Queries the URLs in order until one responds. Blocks. */
   public static RunningCluster ask(List<String> peerUrls, Optional<PeerTls> tls) throws DirectoryException {
     List<String> failures = new ArrayList<>();
     var remedy = "; start the other members of --initial-cluster first";
@@ -55,7 +49,7 @@ public record RunningCluster(long clusterId, List<Member> members) {
         LOG.warn("could not get cluster response from {}: {}", url, cause);
         failures.add(url + ": " + cause);
         if (Causes.ofCertificate(refused).isPresent()) {
-          remedy = ""; // that member runs, and the cause has the remedy
+          remedy = ""; // that member is running; the certificate error names the remedy
         }
       }
     }

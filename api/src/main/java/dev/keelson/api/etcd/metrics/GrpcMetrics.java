@@ -22,10 +22,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Counts calls like go-grpc-prometheus: every series of every known method exists from the start, with the value 0.
- * Thread-safe.
- */
+/** Counts calls like go-grpc-prometheus: all series of known methods exist from the start, at 0. Thread-safe. */
 public final class GrpcMetrics implements CallMetrics {
   /** The default buckets of Prometheus' Go library. */
   private static final List<Double> HANDLING_BOUNDS_SECONDS =
@@ -36,9 +33,7 @@ public final class GrpcMetrics implements CallMetrics {
   private final Map<String, Series> series = new ConcurrentHashMap<>();
   private final boolean handlingTimes;
 
-  /**
-   * @param handlingTimes whether to measure the duration of calls, which adds a dozen lines to the page for each method
-   */
+  /** {@code handlingTimes} enables latency histograms, which add a dozen series per method. */
   public GrpcMetrics(List<ServerServiceDefinition> services, boolean handlingTimes) {
     this.handlingTimes = handlingTimes;
     services.stream()

@@ -5,7 +5,7 @@ import dev.keelson.serving.metrics.MetricVector;
 import java.util.List;
 import java.util.concurrent.atomic.LongAdder;
 
-/** Counts the results of the health pages. Thread-safe. */
+/** Counts the results of the health endpoints. Thread-safe. */
 public final class HealthMetrics {
   private final LongAdder success = new LongAdder();
   private final LongAdder failures = new LongAdder();

@@ -5,9 +5,7 @@ import dev.keelson.base.time.SystemTime;
 import dev.keelson.serving.metrics.Family;
 import java.util.List;
 
-/**
- * The time that the watch loop takes to encode and queue responses, under the names of etcd's send loop. Thread-safe.
- */
+/** Times how long the watch loop encodes and queues responses, as etcd's send loop metrics. Thread-safe. */
 public final class WatchMetrics {
   private static final String PREFIX = "etcd_debugging_server_watch_send_loop_";
 

@@ -84,8 +84,8 @@ public record EtcdWal(Path directory) {
   }
 
   /**
-   * A running etcd keeps its next segment ready, and removes it when it stops. That is 0.tmp at first, and changes its
-   * name with each new segment. So 1.tmp is left from an earlier kill if no segment has begun since the last start.
+   * Whether etcd stopped cleanly, which removes its preallocated segment. That file is 0.tmp after a start, and
+   * alternates with 1.tmp at each new segment. So 1.tmp is from an earlier kill if the last segment has a start.
    */
   private boolean wasClosed(Path last) throws IOException {
     return Files.notExists(directory.resolve("0.tmp"))
@@ -102,7 +102,7 @@ public record EtcdWal(Path directory) {
     return entry.request().hasField(HEADER) && CHANGES.stream().anyMatch(entry.request()::hasField);
   }
 
-  /** @param wanted gets the id of the member and an entry */
+  /** {@code wanted} is called with the member ID and each entry. */
   private static boolean has(Path segment, BiPredicate<Long, WalReader.Entry> wanted) throws IOException {
     try (var reader = new WalReader(segment)) {
       for (var entry = reader.next(); entry.isPresent(); entry = reader.next()) {

@@ -22,7 +22,7 @@ import java.util.Optional;
  * @param log the member's {@code --wal-dir}
  */
 public record MemberCopy(Path dataDirectory, Optional<Path> log) {
-  /** The mark of a running member is unreadable only for the nanoseconds in which it changes. */
+  /** The applied mark of a running member is unreadable only for the nanoseconds in which it is written. */
   private static final int MARK_TRIES_MAX = 100;
 
   /** Returns the disk space that {@link #open} needs. */

@@ -78,9 +78,7 @@ public record StoppedMember(Path dataDirectory) {
     }
   }
 
-  /**
-   * Returns the storage version of etcd's files, as {@code X.Y}. It is recorded since 3.6; files of 3.5 record a term.
-   */
+  /** Returns etcd's storage version as {@code X.Y}. 3.6 and later record it; 3.5 is recognized by its term row. */
   public String storageVersion() throws IOException {
     String[] found = {""};
     try (BoltReader database = BoltReader.open(database())) {
@@ -99,10 +97,7 @@ public record StoppedMember(Path dataDirectory) {
     return found[0];
   }
 
-  /**
-   * Changes the storage version of an etcd database. The version is recorded since 3.6, and must be absent for earlier
-   * releases.
-   */
+  /** Sets the storage version of an etcd database. {@code version} must be empty for releases before 3.6. */
   public void migrate(Optional<String> version, Duration lockTimeout) throws IOException {
     new Rewrite(Set.of(), Map.of("storageVersion",
         version.map(text -> Bytes.wrap(text.getBytes(StandardCharsets.UTF_8))))).inPlace(database(), lockTimeout);
@@ -138,8 +133,8 @@ public record StoppedMember(Path dataDirectory) {
   }
 
   /**
-   * Throws if the file is the {@code member/snap/db} of a Keelson member. Scripts for etcd take that file for the
-   * member's data, but here it is only what the member was restored or migrated from.
+   * Throws if the file is the {@code member/snap/db} of a Keelson member. Scripts for etcd assume that this file has
+   * the member's data, but here it is only what the member was restored or migrated from.
    */
   public static void refuseImported(Path file) throws IOException {
     Path real = Files.exists(file) ? file.toRealPath() : file;

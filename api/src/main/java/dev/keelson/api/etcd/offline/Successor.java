@@ -37,7 +37,7 @@ import java.util.Set;
  * an empty log, and fetch the state.
  */
 public record Successor(Path dataDirectory) {
-  /** More than a cluster writes between a backup and its loss; only used if the clock is behind the revisions. */
+  /** The revision increment if the clock is behind the revisions. Exceeds what a cluster writes after a backup. */
   private static final long BUMP = 1_000_000_000;
 
   public Path store() {

@@ -17,7 +17,7 @@ import java.util.Optional;
  * and padding. The file ends with zeros, or after a kill with part of a frame. Only the thread that opened it uses it.
  */
 final class WalReader implements AutoCloseable {
-  /** The highest byte of a length has the padding in its low bits. */
+  /** The low bits of the length field's highest byte give the size of the padding. */
   private static final int PADDING_SHIFT = 56;
   private static final int PADDING_MASK = 7;
 

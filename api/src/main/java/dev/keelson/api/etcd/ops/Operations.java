@@ -24,7 +24,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
-/** The pages of one member for operators: health, version, metrics. */
+/** The HTTP endpoints of one member for operators: health, version, metrics. */
 public final class Operations {
   private final Backend backend;
   private final ClusterVersion version;
@@ -70,12 +70,7 @@ public final class Operations {
     return grpc;
   }
 
-  /**
-   * Handles HTTP requests at client URLs that are not gRPC.
-   *
-   * @param apis handlers by path prefix
-   * @param web which origins browsers may use
-   */
+  /** Handles non-gRPC requests at the client URLs. {@code apis} has further handlers by path prefix. */
   public HttpHandler clientPages(Map<String, HttpHandler> apis, BrowserRules web) {
     return OpsHandler.forClients(
         checks, health, registry, backend, version, apis, web);

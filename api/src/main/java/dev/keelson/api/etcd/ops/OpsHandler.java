@@ -15,7 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
-/** Finds the page for a path, or responds with Go's 404. */
+/** Routes a request by its path, or responds with Go's 404. */
 final class OpsHandler implements HttpHandler {
   private final Map<String, Page> pages;
   private final Map<String, HttpHandler> apis;
@@ -25,7 +25,6 @@ final class OpsHandler implements HttpHandler {
     this.apis = apis;
   }
 
-  /** Returns all pages of a client URL. */
   static HttpHandler forClients(
       Checks checks, HealthMetrics health, Registry registry, Backend backend, ClusterVersion version,
       Map<String, HttpHandler> apis, BrowserRules web) {
@@ -35,7 +34,7 @@ final class OpsHandler implements HttpHandler {
     return web.guarding(new TidyPaths(new OpsHandler(pages, apis)));
   }
 
-  /** Returns the pages of {@code --listen-metrics-urls}. */
+  /** Returns the handler for {@code --listen-metrics-urls}. */
   static HttpHandler forMonitoring(Checks checks, HealthMetrics health, Registry registry) {
     return new OpsHandler(monitoring(checks, health, registry), Map.of());
   }

@@ -14,10 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/**
- * Allows web pages of given origins to use the API, or all of them, which is etcd's default. {@code OPTIONS} has an
- * empty response on every path.
- */
+/** Applies the CORS rules; etcd's default allows all origins. {@code OPTIONS} gets an empty response on any path. */
 final class Cors implements HttpHandler {
   private static final List<Header> HEADERS = headers(BrowserRules.ALL);
 

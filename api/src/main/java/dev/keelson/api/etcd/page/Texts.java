@@ -5,9 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/**
- * Plain-text responses identical to those of Go's library: errors end with a line break and forbid content sniffing.
- */
+/** Plain-text responses as in Go's net/http: errors end with a line break and forbid content sniffing. */
 public final class Texts {
   public static final String PLAIN = "text/plain; charset=utf-8";
   private static final Map<String, String> NO_SNIFF = Map.of("X-Content-Type-Options", "nosniff");

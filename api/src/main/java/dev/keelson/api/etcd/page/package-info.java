@@ -3,7 +3,7 @@
  *
  * <p>Start at {@link dev.keelson.api.etcd.page.Texts}. It is stateless, and any thread may call it.
  *
- * <p>Must not know: the content of a page.
+ * <p>Must not know: what an endpoint serves.
  */
 @NullMarked
 package dev.keelson.api.etcd.page;

@@ -49,7 +49,7 @@ final class Members {
     }).toList();
   }
 
-  /** Connects to the first one that accepts; empty if none does. Blocks. */
+  /** Connects to the first member that accepts; empty if none does. Blocks. */
   Optional<Socket> connect() {
     for (Place place : roundRobin()) {
       try {

@@ -32,7 +32,7 @@ public final class DiskWatch {
   /** The free space at which a shortage ends. It has a margin, so catching up does not cause the next shortage. */
   private static final long RESUME_BYTES = 2 * Quota.DISK_FREE_BYTES_MIN;
 
-  /** The number of measurements for which a server gets to hand over its Leases and the API's virtual address. */
+  /** How long a server has to hand over its Leases and the API's virtual IP, counted in measurements. */
   static final int HAND_OVER_MEASUREMENTS = (int) Duration.ofSeconds(4).dividedBy(SpaceMeter.PERIOD);
 
   private final Loop loop;

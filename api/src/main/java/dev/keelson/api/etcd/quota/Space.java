@@ -1,9 +1,4 @@
 package dev.keelson.api.etcd.quota;
 
-/**
- * The space that is used and free, as last measured.
- *
- * @param storedBytes what the store takes on this member's disk
- * @param diskFreeBytes what the file system has left
- */
+/** The size of this member's store on disk and the free space of its file system, as last measured. */
 public record Space(long storedBytes, long diskFreeBytes) {}

@@ -85,7 +85,7 @@ public final class SpaceGuard {
     return Quota.isDiskShort(now) && (!Quota.hasReserve(now) || isNeeded.getAsBoolean());
   }
 
-  /** The smaller of two sizes counts: files are compressed, but they also have rows that wait to be dropped. */
+  /** Uses the smaller of file size and data size: files are compressed, but also hold rows not yet dropped. */
   private boolean fitsQuota(long cost, Space now) {
     return quota.isWithin(now.storedBytes() + cost) || quota.isWithin(dataBytes.getAsLong() + cost);
   }
@@ -145,7 +145,7 @@ public final class SpaceGuard {
     });
   }
 
-  /** etcd has no such limit, so clients depend only on the beginning of the message. */
+  /** Appends the cause if the disk is full. The message still begins with etcd's text, which clients match. */
   private StatusRuntimeException refusal() {
     return isDiskShort()
         ? EtcdError.NO_SPACE.status().augmentDescription(DISK_SHORT).asRuntimeException()

@@ -10,7 +10,7 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
-/** Measures the space on its loop five times a second, so writes can check it for free from any thread. */
+/** Measures the space on its loop five times a second, so any thread can read it without I/O. */
 public final class SpaceMeter implements Supplier<Space> {
   /** At 15 MB/s, 3 MB are written between measurements, which is small relative to a quota or the disk reserve. */
   static final Duration PERIOD = Duration.ofMillis(200);
@@ -20,9 +20,7 @@ public final class SpaceMeter implements Supplier<Space> {
   private final Loop loop;
   private final AtomicReference<Space> last;
 
-  /**
-   * @param disks the disks of the store and of the log; the one with the least free space counts
-   */
+  /** {@code disks} hold the store and the log; the one with the least free space counts. */
   public SpaceMeter(LongSupplier storedBytes, List<FileStore> disks, Loop loop) throws IOException {
     this.storedBytes = storedBytes;
     this.disks = List.copyOf(disks);

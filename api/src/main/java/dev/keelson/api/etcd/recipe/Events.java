@@ -15,10 +15,7 @@ import io.grpc.Status;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 
-/**
- * A watch, read by the thread that opened it. The service pauses while many events are unread, so the queue stays
- * short.
- */
+/** A watch, read by the thread that opened it. Flow control keeps its queue short. */
 final class Events implements AutoCloseable {
   private sealed interface Item {
     record News(WatchResponse response, long bytes) implements Item {}

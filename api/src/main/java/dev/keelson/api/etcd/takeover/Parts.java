@@ -6,10 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
-/**
- * Splits a state into parts that fit into log entries. Equal states result in equal parts. Only the importing thread
- * uses it.
- */
+/** Deterministically splits a state into parts that fit into log entries. Only the importing thread uses it. */
 final class Parts {
   /** Well below the largest request, and large enough to make the overhead per part negligible. */
   private static final int PART_BYTES = 256 << 10;

@@ -180,11 +180,7 @@ public final class Takeover {
     }
   }
 
-  /**
-   * The fingerprint and revision of a database.
-   *
-   * @param source a hash of all key versions
-   */
+  /** The revision of a database, and a hash of all its key versions ({@code source}). */
   private record State(Bytes source, long revision) {
     static State of(BoltReader database) throws IOException {
       MessageDigest sum = Sha256.newDigest();
@@ -212,12 +208,12 @@ public final class Takeover {
             Bytes.wrap(kv.getValue().toByteArray()), kv.getLease()), at.sub(), at.ends());
   }
 
-  /** Refusals mean that another member was faster. */
+  /** Ignores a refusal, which means that another member has proposed the command first. */
   private void propose(Command command) {
     untilDone(() -> replica.propose(command, timeout));
   }
 
-  /** The command is idempotent, so it can be retried. */
+  /** Retries {@code step}, which must be idempotent, until it succeeds or the member stops. */
   private void untilDone(Supplier<CompletableFuture<?>> step) {
     boolean completed = false;
     while (!stopped.isDone()) {

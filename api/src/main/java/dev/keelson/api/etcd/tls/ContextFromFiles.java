@@ -27,16 +27,10 @@ final class ContextFromFiles {
   private final List<Path> files;
   private final AtomicReference<Loaded> loaded;
 
-  /**
-   * @param stamps the modification time and size of each file
-   */
+  /** {@code stamps} has the modification time and size of each file. */
   private record Loaded(List<String> stamps, SSLContext context) {}
 
-  /**
-   * Reads the files for the first time.
-   *
-   * @param trustsAll accepts every certificate of the other side
-   */
+  /** Reads the files. With {@code trustsAll}, accepts any certificate of the other side. */
   ContextFromFiles(TlsSettings.Pair own, TlsSettings.Clients rules, boolean trustsAll) throws IOException {
     this.own = own;
     this.rules = rules;

@@ -19,7 +19,7 @@ import org.slf4j.spi.LoggingEventBuilder;
 /** Logs failed TLS handshakes with etcd's messages and fields, which operators search for. Thread-safe. */
 final class HandshakeLog {
   private static final Logger LOG = LoggerFactory.getLogger(HandshakeLog.class);
-  /** The number of distinct lines per period. Anybody can cause a failure, and members retry at once. */
+  /** Limits the distinct lines per period, because anybody can cause a failure and members retry at once. */
   private static final int LINES_MAX = 10;
   private static final Duration PERIOD = Duration.ofSeconds(1);
 

@@ -68,7 +68,7 @@ public final class PortTls implements TlsEngines, PeerTls {
     }
   }
 
-  /** TLS for clients of a port. */
+  /** Returns a server-side engine for a client's connection. */
   @Override
   public SSLEngine engine() {
     var engine = Tls.serving(serving.now());

@@ -38,7 +38,7 @@ public final class V2Api implements HttpHandler {
   /**
    * Creates the v2 API of this member.
    *
-   * @param pages further pages, by exact path
+   * @param pages further endpoints, by exact path
    * @param users the users of the v2 API
    * @param v3 the users of the v3 API
    */

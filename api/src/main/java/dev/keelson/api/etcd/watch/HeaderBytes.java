@@ -2,10 +2,7 @@ package dev.keelson.api.etcd.watch;
 
 import dev.keelson.api.etcd.answer.Headers;
 
-/**
- * Encodes response headers. All responses of one iteration of the hub's loop have the same header, so the last one is
- * kept. Owned by the hub's loop.
- */
+/** Encodes response headers, and caches the last, which consecutive responses share. Owned by the hub's loop. */
 final class HeaderBytes {
   private final Headers headers;
   private byte[] encoded = {};

@@ -20,7 +20,7 @@ public final class WatchService {
   /** Describes a caller that has no address, for the list of watchers. */
   public static final Attributes.Key<String> CLIENT = Attributes.Key.create("client");
 
-  /** The generated method, but for responses that encode themselves. */
+  /** The generated method descriptor, with a marshaller for responses that encode themselves. */
   static final MethodDescriptor<WatchRequest, WireMessage> METHOD = WatchGrpc.getWatchMethod()
       .toBuilder(WatchGrpc.getWatchMethod().getRequestMarshaller(), WireMarshaller.INSTANCE)
       .build();

@@ -37,7 +37,6 @@ final class WatchStream implements WatchSink {
 
   private boolean readsOn;
 
-  /** @param objections why this client may not watch some keys */
   WatchStream(
       ServerCall<WatchRequest, WireMessage> call, WatchHub hub, ResponseWriter responses,
       Function<KeyRange, Optional<String>> objections, WatchMetrics metrics) {
@@ -146,7 +145,7 @@ final class WatchStream implements WatchSink {
     hub.watch(this, id, CreateCheck.wanted(request));
   }
 
-  /** The second check catches the case that the client has read between the first one and setting the flag. */
+  /** Whether the client can receive; if not, sets the waiting flag. Checks again to avoid a lost wake-up. */
   private boolean isReady() {
     if (call.isReady()) {
       return true;

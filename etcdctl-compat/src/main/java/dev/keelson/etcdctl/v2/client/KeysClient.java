@@ -21,15 +21,12 @@ public final class KeysClient {
     }
   }
 
-  /**
-   * @param timeout returns the timeouts for a request that starts now
-   */
+  /** {@code timeout} supplies the timeouts for a request that starts now. */
   public KeysClient(Cluster cluster, Supplier<RequestTimeouts> timeout) {
     this.cluster = cluster;
     this.timeout = timeout;
   }
 
-  /** The options of a get. */
   public record Reading(boolean quorum, boolean recursive, boolean sorted) {}
 
   public KeyEvent get(String key, Reading how) throws ClientException {

@@ -57,7 +57,7 @@ public final class MembersClient {
     return new GoJson().openObject().name("peerURLs").texts(urls).closeObject().toString();
   }
 
-  /** Throws unless the status is {@code good} or 410. An {@code explained} status has a message in the body. */
+  /** Throws unless the status is the expected one or 410. The listed error statuses have a message in the body. */
   private static HttpAnswer expect(HttpAnswer answer, int good, int... explained) throws ClientException {
     for (var status : explained) {
       if (answer.status() == status) {

@@ -23,7 +23,7 @@ public record Command(String name, String takes, String summary, List<Flag> flag
     return new Command(name, takes, summary, List.of(flags), example, action, false);
   }
 
-  /** The first word: the family, or the command itself. */
+  /** Returns the first word of the name. */
   public String family() {
     var blank = name.indexOf(' ');
     return blank < 0 ? name : name.substring(0, blank);
@@ -33,7 +33,7 @@ public record Command(String name, String takes, String summary, List<Flag> flag
     return name.indexOf(' ') > 0;
   }
 
-  /** The last word. */
+  /** Returns the last word of the name. */
   public String member() {
     return name.substring(name.indexOf(' ') + 1);
   }

@@ -25,7 +25,7 @@ final class QuietInterrupt implements AutoCloseable {
     try {
       Runtime.getRuntime().removeShutdownHook(end);
     } catch (IllegalStateException alreadyEnding) {
-      // The interrupt was handled first, and ends the process.
+      // Ignored: the hook is already running, and exits the process.
     }
   }
 }

@@ -152,7 +152,7 @@ public final class Session {
     return cluster;
   }
 
-  /** A server that has no list of members may still have keys, so only a failure to connect ends the command. */
+  /** Replaces the endpoints by the members' URLs. Tolerates a server without a member list, which may have keys. */
   private void sync(Cluster cluster) {
     try {
       var members = new MembersClient(cluster, this::timeout).list();
@@ -186,7 +186,6 @@ public final class Session {
     }
   }
 
-  /** Fails if there are positional arguments. */
   void refuseWords() throws Failure {
     if (!flags.words().isEmpty()) {
       throw Failures.plain("No arguments accepted");

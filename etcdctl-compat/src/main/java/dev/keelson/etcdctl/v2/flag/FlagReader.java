@@ -44,8 +44,7 @@ public final class FlagReader {
         continue;
       }
       front.add(argument);
-      // The word after a flag moves with it, because it may be the flag's value; otherwise it becomes the first word
-      // again.
+      // The next word moves too, because it may be the flag's value; if not, it stays the first positional argument.
       if (argument.indexOf('=') < 0 && i + 1 < arguments.size() && mayBeValue(arguments.get(i + 1))) {
         front.add(arguments.get(++i));
       }

@@ -3,11 +3,7 @@ package dev.keelson.etcdctl.v2.http;
 import dev.keelson.base.GoSyntaxException;
 import dev.keelson.etcdctl.go.GoUrl;
 
-/**
- * The address of a server.
- *
- * @param text the URL as it was given
- */
+/** The address of a server. {@code text} is the URL as it was given. */
 public record Endpoint(String text, String scheme, String authority, String path) {
   /** Reads a URL; fails with the messages of Go's {@code url.Parse}. */
   public static Endpoint parse(String text) throws HttpException {

@@ -19,10 +19,7 @@ import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSocket;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Sends one request to one endpoint and reads the complete response, following redirects. Only the main thread calls
- * it.
- */
+/** Sends a request to one endpoint and reads the response, following redirects. Only the main thread calls it. */
 public final class HttpCaller {
   /** The limit of Go's client. */
   private static final int REDIRECTS_MAX = 10;

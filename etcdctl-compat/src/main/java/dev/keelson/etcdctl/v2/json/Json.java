@@ -17,7 +17,6 @@ public sealed interface Json {
   /** A number as it was written. */
   record Digits(String digits) implements Json {}
 
-  /** True or false. */
   record Truth(boolean truth) implements Json {}
 
   /** Null, and every field that is not there. */

@@ -18,9 +18,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/**
- * {@code check datascale}: writes many keys as fast as possible, and prints how much memory the server uses for them.
- */
+/** {@code check datascale}: writes many keys at full speed, and prints how much memory the server uses for them. */
 final class DatascaleCommand {
   private static final int KEY_BYTES = 512;
   private static final int VALUE_BYTES = 512;

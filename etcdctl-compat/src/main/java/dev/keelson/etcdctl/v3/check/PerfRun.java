@@ -61,7 +61,7 @@ final class PerfRun {
     return result((time.monotonicNanos() - beginNanos) / 1e9);
   }
 
-  /** Issues the tickets in small portions, so that the pace is even. */
+  /** Issues the tickets in small batches, so that the pace is even. */
   private void issueTickets(Deadline end) throws InterruptedException {
     var perPortion = load.writesPerSecond() / 50.0;
     var _ = Wait.atMost(end.left()).every(Duration.ofMillis(20)).on(time).until(() -> {

@@ -24,9 +24,7 @@ final class ServerMemory {
     this.session = session;
   }
 
-  /**
-   * @param when "before" or "after", for the error message
-   */
+  /** Returns the resident memory. {@code when} is "before" or "after", for the error message. */
   double bytes(String when) {
     var out = session.terminal().out();
     var url = (endpoint.contains("://") ? endpoint : "http://" + endpoint) + "/metrics";

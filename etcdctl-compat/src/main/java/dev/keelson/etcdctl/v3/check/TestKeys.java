@@ -30,9 +30,7 @@ final class TestKeys {
     return range.key();
   }
 
-  /**
-   * @param stop the final punctuation of the error message
-   */
+  /** Fails if the prefix has keys. The argument is appended to the error message. */
   void requireNone(String stop) throws InterruptedException {
     var existing = session.ask(Rpcs.range(), RangeRequest.newBuilder()
         .setKey(range.key()).setRangeEnd(range.end()).setLimit(1).build());

@@ -163,7 +163,7 @@ public final class Client implements AutoCloseable {
     return new Metadata(dialer.isSecure(endpoint) ? "https" : "http", endpoint.authority(), fields);
   }
 
-  /** Returns a client with the same settings for other endpoints. */
+  /** Returns a client with the same settings and token for other endpoints. */
   public Client at(List<String> others) {
     var client = new Client(settings.at(others), log, time);
     client.extra = extra;

@@ -41,7 +41,7 @@ public final class RetryLog {
     return client;
   }
 
-  /** A client that has only one address names a unix socket by its URL. */
+  /** Returns the first endpoint without its scheme, except for a direct client's Unix socket. */
   private static String authority(List<String> endpoints, boolean direct) {
     var first = endpoints.isEmpty() ? "" : endpoints.getFirst();
     var mark = first.indexOf("://");

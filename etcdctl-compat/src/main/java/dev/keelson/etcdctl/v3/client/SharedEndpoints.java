@@ -24,7 +24,6 @@ final class SharedEndpoints implements AutoCloseable {
   /** The pause after all endpoints have failed. grpc-go starts with one second. */
   private static final Duration PAUSE = Duration.ofMillis(250);
 
-  /** An endpoint that we connected to. */
   record Reached(Endpoint endpoint, Connection connection) {}
 
   private final ReentrantLock choice = new ReentrantLock();
@@ -109,7 +108,7 @@ final class SharedEndpoints implements AutoCloseable {
   @Override
   public void close() {
     if (!choice.tryLock()) {
-      return; // a lease's keeper may try to connect for the whole TTL, and must not delay the exit
+      return; // a lease keep-alive may try to connect for the whole TTL, and must not delay the exit
     }
     try {
       opened.values().forEach(reached -> reached.connection().close());

@@ -17,10 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ArrayBlockingQueue;
 
-/**
- * {@code endpoint health}: executes a linearizable read on all endpoints on a virtual thread each, and prints the
- * results in the order of their arrival.
- */
+/** {@code endpoint health}: does a linearizable read on each endpoint in parallel; prints in completion order. */
 final class HealthCommand {
   private static final RangeRequest PROBE =
       RangeRequest.newBuilder().setKey(ByteString.copyFromUtf8("health")).build();

@@ -25,9 +25,7 @@ public final class LeaseKeeper {
   /** When the lease expires unless it is renewed. */
   private Deadline expiry;
 
-  /**
-   * @param expiry when the lease expires, if that is known
-   */
+  /** {@code expiry} is when the lease expires, or never if that is unknown. */
   public LeaseKeeper(Client client, long lease, Deadline expiry, Time time) {
     this.client = client;
     this.lease = lease;

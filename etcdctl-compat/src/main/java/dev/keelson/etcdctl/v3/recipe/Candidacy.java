@@ -31,7 +31,10 @@ import org.jspecify.annotations.Nullable;
 
 /** A candidate for a lock or election, whose key NAME/LEASE is bound to a lease. Only the main thread uses it. */
 final class Candidacy {
-  /** The timeout for deleting our key, which may include a cold TLS handshake. After it, the lease must expire. */
+  /**
+   * The timeout for deleting our key, which may include a cold TLS handshake. If it passes, the key stays until the
+   * lease expires.
+   */
   private static final Duration RELEASE_TIMEOUT = Duration.ofSeconds(15);
 
   private final Client client;
@@ -76,7 +79,7 @@ final class Candidacy {
   RangeResponse acquire(String value) throws RpcException, InterruptedException {
     var hasKey = handover.calls().contains("KV/Txn");
     if (hasKey) {
-      putOwnKey(value); // only reads the response that the C program got
+      putOwnKey(value); // only replays the response that etcdctl-quick received
     }
     // A lease that was granted before Java started may have expired since. That only costs our place in the queue.
     if (handover.holdsSignals() && !lease.awaitRenewal()) {

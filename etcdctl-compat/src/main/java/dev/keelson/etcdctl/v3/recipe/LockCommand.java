@@ -54,9 +54,8 @@ final class LockCommand {
   }
 
   /**
-   * Prints our key as soon as it is the oldest, and keeps it until a signal. A signal before that is an error.
-   *
-   * @param expired the error if the lease is lost
+   * Acquires and prints our key, and holds it until a signal. Fails on a signal before it is acquired, and with the
+   * message {@code expired} if the lease is lost.
    */
   static void hold(Session session, Candidacy candidacy, String value, String expired)
       throws RpcException, InterruptedException {

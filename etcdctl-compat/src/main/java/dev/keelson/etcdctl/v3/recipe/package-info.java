@@ -3,7 +3,7 @@
  * oldest key below a name has the lock or leads; each candidate only waits for the one before it.
  *
  * <p>Start at {@link dev.keelson.etcdctl.v3.recipe.RecipeCommands}. The main thread runs the command, one thread renews
- * the lease, and one waits for signals. If a lock is free, the C program usually holds it without Java
+ * the lease, and one waits for signals. If a lock is free, {@code etcdctl-quick} usually holds it without Java
  * ({@code hold.c}).
  *
  * <p>Must not know: HTTP/2.

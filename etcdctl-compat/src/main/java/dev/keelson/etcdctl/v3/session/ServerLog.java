@@ -5,10 +5,7 @@ import dev.keelson.etcdctl.terminal.Terminal;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
 
-/**
- * Writes lines in the format of etcd's old log: time, level, package, text. etcdctl still prints a few messages in this
- * way.
- */
+/** Writes lines in etcd's old log format (time, level, package, text), which etcdctl still uses for some messages. */
 public final class ServerLog {
   private final Terminal terminal;
 

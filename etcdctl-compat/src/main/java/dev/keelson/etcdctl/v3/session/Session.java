@@ -158,7 +158,7 @@ public final class Session implements AutoCloseable {
 
   private Security security() {
     var files = tlsFiles();
-    if (!handover().isUnary()) { // otherwise the C program has used the files, and checking them is slow
+    if (!handover().isUnary()) { // otherwise etcdctl-quick has used the files, and checking them is slow
       files.complaint().ifPresent(complaint -> {
         throw Failure.badArguments(complaint);
       });

@@ -3,7 +3,7 @@
  *
  * <p>Start at {@link dev.keelson.etcdctl.v3.watch.WatchCommand}. {@link dev.keelson.etcdctl.v3.watch.Watching} watches
  * one range of keys across lost connections, for other commands too. Each watch of an interactive session has a thread;
- * they share the terminal through {@code SharedScreen}.
+ * a lock keeps their output from interleaving.
  *
  * <p>Must not know: HTTP/2.
  */

@@ -19,7 +19,7 @@ final class Findings {
     add("unknown field " + GoQuote.quote(path));
   }
 
-  /** Counts the calls, because a body can repeat one key very often below a path of a megabyte. */
+  /** Records a duplicate field. Stops at a limit, because a body can repeat a key very often below a huge path. */
   void duplicate(Path path) {
     if (duplicates++ < Limits.PROBLEMS_MAX) {
       var text = path.text();

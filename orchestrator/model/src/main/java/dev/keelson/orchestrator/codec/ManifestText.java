@@ -26,7 +26,7 @@ public final class ManifestText {
       .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION).build());
 
   private static final Pattern LINE = Pattern.compile("line (\\d+): ");
-  /** Where the YAML parser's messages begin to quote the text. */
+  /** Matches the parts of the YAML parser's messages that quote the input. */
   private static final Pattern QUOTATION = Pattern.compile("(?s),? but (found|got).*|\\. \\(Do not use.*"
       + "|(?<=escape character|unexpected character|anchor|handle) .*|(?<=found character) '.*?'(?= that)");
   private static final Pattern API_VERSION = Pattern.compile("([a-z0-9][a-z0-9.-]{0,252}/)?[a-z0-9][a-z0-9-]{0,62}");
@@ -58,7 +58,7 @@ public final class ManifestText {
         add(parser.currentTokenLocation().getLineNr(), JSON.readTree(parser));
       }
     } catch (JsonProcessingException invalid) {
-      // JSON allows tabs, so the error must not blame one.
+      // Replace the tabs, which are valid in JSON, so that the error does not report them as the cause.
       throw new TextFile(source.name(), source.text().replace('\t', ' ')).error(
           invalid.getLocation() == null ? 0 : invalid.getLocation().getLineNr(),
           "invalid or incomplete JSON, or a repeated key");

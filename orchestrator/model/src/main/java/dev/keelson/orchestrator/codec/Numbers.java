@@ -7,10 +7,7 @@ import com.fasterxml.jackson.databind.node.LongNode;
 import dev.keelson.orchestrator.codec.error.Unreadable;
 import java.math.BigDecimal;
 
-/**
- * Decodes numbers without a declared type: integers that fit a long remain integers, others are floating-point (Go's
- * PreserveInts).
- */
+/** Decodes untyped numbers: integers that fit a long stay integers, others become doubles (Go's PreserveInts). */
 public final class Numbers {
   /** Any number with this many digits fits a long. */
   private static final int SAFE_DIGITS_MAX = 18;

@@ -53,7 +53,7 @@ final class Path {
     return text(levels, root != null && root.isCustom() ? levels - 1 : 0);
   }
 
-  /** The path of the embedded resource's metadata in which the position is; empty elsewhere. */
+  /** Returns the path of the enclosing metadata of an embedded resource, or "" if there is none. */
   String ofEmbeddedMetadata() {
     int outer = customLevels();
     return outer > 1 ? text(outer, outer) : "";

@@ -6,10 +6,7 @@ import dev.keelson.orchestrator.codec.error.Unreadable;
 import dev.keelson.orchestrator.schema.StructShape;
 import java.util.Arrays;
 
-/**
- * Decodes objects from Kubernetes' protobuf format: four magic bytes, then an envelope (runtime.Unknown) with the
- * message.
- */
+/** Decodes Kubernetes' protobuf format: four magic bytes, then an envelope (runtime.Unknown) with the message. */
 final class ProtoBodies {
   private static final byte[] MAGIC = {'k', '8', 's', 0};
 

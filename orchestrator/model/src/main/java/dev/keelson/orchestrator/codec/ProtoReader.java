@@ -18,7 +18,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Decodes protobuf messages according to the schema. As in Kubernetes, unknown fields are ignored without an error.
- * {@link Assembly} drops zero values that Go writes nevertheless. One decoding call uses an instance.
+ * {@link Assembly} drops the zero values that Go encodes in protobuf but omits from JSON. One decoding call uses an
+ * instance.
  */
 final class ProtoReader {
   private static final JsonNodeFactory NODES = JsonNodeFactory.instance;

@@ -25,7 +25,7 @@ final class YamlScalars {
   private static final Pattern WHOLE =
       Pattern.compile("(?<sign>[-+]?)(0[xX](?<hex>[0-9a-fA-F]+)|0[bB](?<two>[01]+)|0[oO]?(?<eight>[0-7]+)"
           + "|(?<ten>0|[1-9][0-9]*))");
-  /** Digits beyond which neither Go nor JSON holds a number exactly; parsing more would only cost time. */
+  /** Longer scalars stay strings: neither Go nor JSON holds such a number exactly, and parsing it is slow. */
   private static final int NUMBER_CHARS_MAX = 400;
 
   private YamlScalars() {}

@@ -14,7 +14,7 @@ public final class AutoscalingDefaults {
 
   private AutoscalingDefaults() {}
 
-  /** Version 1 knows CPU only. Its view has the same name as that of version 2. */
+  /** Defaults autoscaling/v1, which supports only CPU. Its view class has the same simple name as that of v2. */
   public static void v1(ApiObject autoscaler) {
     var spec = dev.keelson.orchestrator.types.autoscaling.v1.HorizontalPodAutoscaler.of(autoscaler.json()).editSpec();
     spec.setMinReplicasIfUnset(1);

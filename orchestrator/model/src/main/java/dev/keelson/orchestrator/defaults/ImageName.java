@@ -13,7 +13,7 @@ final class ImageName {
 
   private ImageName() {}
 
-  /** Neither tag nor digest means "latest" too. An invalid name has no tag. */
+  /** Whether the tag is "latest", or there is neither tag nor digest. False for an invalid name. */
   static boolean isLatest(String image) {
     var digest = image.indexOf('@');
     var name = digest < 0 ? image : image.substring(0, digest);

@@ -42,8 +42,8 @@ public final class PodDefaults {
   }
 
   /**
-   * A pod with pod-level resources gets the limits of its containers' huge pages. If it then has limits, it requests
-   * the CPU and memory that its containers request, and otherwise its limits.
+   * Defaults pod-level resources. Huge page limits default to those of the containers. If the pod then has limits, its
+   * CPU and memory requests default to those of the containers, or else to its limits.
    */
   public static void podLevelResources(Pod pod) {
     var spec = pod.spec();
@@ -109,7 +109,7 @@ public final class PodDefaults {
     ResourceDefaults.round(spec.overhead());
   }
 
-  /** {@code serviceAccount} is the old name of the same thing. */
+  /** Keeps {@code serviceAccountName} equal to its deprecated alias {@code serviceAccount}. */
   private static void account(PodSpec spec) {
     var account = spec.serviceAccountName().isEmpty() ? spec.serviceAccount() : spec.serviceAccountName();
     if (!account.isEmpty()) {

@@ -23,7 +23,7 @@ public record ClusterNetwork(Mode mode, boolean networkPolicy, boolean servicePr
   private static final String NO_POLICY = "keelson.dev/disable-network-policy";
   private static final String NO_PROXY = "keelson.dev/disable-kube-proxy";
   private static final String NO_DNS = "keelson.dev/disable-dns";
-  /** How the condition Ready begins if the runtime has no CNI configuration and nothing else is wrong. */
+  /** The start of the Ready condition's message if a missing CNI configuration is the only problem. */
   private static final String NO_PLUGIN = "container runtime network not ready";
 
   /** How packets travel between the pods of different nodes. */

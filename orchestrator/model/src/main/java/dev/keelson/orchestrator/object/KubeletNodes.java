@@ -15,7 +15,9 @@ public final class KubeletNodes {
 
   private KubeletNodes() {}
 
-  /** Whether the node runs an agent that answers other nodes, unlike an {@linkplain #isEarlierAgent earlier one}. */
+  /**
+   * Whether the node runs an agent that serves DNS to other nodes, unlike an {@linkplain #isEarlierAgent earlier one}.
+   */
   public static boolean hasAgent(Node node) {
     return node.status().nodeInfo().kubeletVersion().contains("keelson");
   }

@@ -12,7 +12,7 @@ public final class NodeIps {
   /** Servers set this annotation to the translated address of a node that they cannot connect to. */
   public static final String BEHIND_NAT = "keelson.dev/behind-nat";
 
-  /** Users set this one if a router translates the source address of a node that the others can still reach. */
+  /** Users set this annotation if a router translates the source address of a node that is still reachable. */
   public static final String VXLAN_SOURCE = "keelson.dev/vxlan-source";
 
   private static final int PORT_MAX = 65_535;
@@ -43,7 +43,7 @@ public final class NodeIps {
     return router(node).isPresent();
   }
 
-  /** A node's addresses must not direct connections to the local services of another machine. */
+  /** False for loopback, link-local, wildcard and multicast addresses, which could reach the caller's own services. */
   public static boolean isRoutable(InetAddress ip) {
     return !ip.isLoopbackAddress() && !ip.isAnyLocalAddress() && !ip.isLinkLocalAddress() && !ip.isMulticastAddress();
   }

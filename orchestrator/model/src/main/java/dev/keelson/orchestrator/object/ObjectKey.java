@@ -4,11 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.types.ApiObject;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The namespace and name of an object.
- *
- * @param namespace empty for cluster-scoped objects
- */
+/** The namespace and name of an object. The namespace is empty for cluster-scoped objects. */
 public record ObjectKey(String namespace, String name) implements Comparable<ObjectKey> {
   public static ObjectKey of(ObjectNode object) {
     return of(ApiObject.of(object));

@@ -13,11 +13,7 @@ public final class RootCertificates {
 
   private RootCertificates() {}
 
-  /**
-   * Builds the ConfigMap of a namespace.
-   *
-   * @param authority the API servers' CA certificates, in PEM
-   */
+  /** Builds the ConfigMap of a namespace from the API servers' CA certificates. */
   public static ConfigMap configMap(String namespace, String authority) {
     var map = ConfigMap.create();
     map.editMetadata().setNamespace(namespace).setName(NAME)

@@ -19,13 +19,13 @@ public final class ServiceCidrs {
     return serviceCidr.spec().cidrs().stream().flatMap(cidr -> IpNetwork.parse(cidr).stream()).toList();
   }
 
-  /** Whether new Services get its addresses. One without a condition is ready, so no controller needs to run. */
+  /** Whether Services may get addresses from it. It is ready if it has no condition, so no controller is needed. */
   public static boolean isReady(ServiceCIDR serviceCidr) {
     return !serviceCidr.isDeleting() && serviceCidr.status().conditions().stream()
         .filter(condition -> condition.type().equals("Ready")).allMatch(Condition::isTrue);
   }
 
-  /** Whether an API server has created this IPAddress for a Service. Any other only blocks its address. */
+  /** Whether an API server created this IPAddress for a Service. Other IPAddresses only reserve their address. */
   public static boolean isAllocated(IPAddress ipAddress) {
     return ipAddress.label(MANAGED_BY).equals(ALLOCATOR);
   }

@@ -14,9 +14,8 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /**
- * The features of a node's agent that a pod depends on, by the names of their gates. An agent without one would run
- * the pod and ignore the field. It has the newest features if it lists them in {@code status.declaredFeatures}, and
- * the others if its version is recent enough.
+ * The feature gates that a pod needs of a node's agent, which would otherwise run the pod and ignore the field. An
+ * agent declares the newest features in {@code status.declaredFeatures}; its version implies the others.
  */
 public final class NodeFeatures {
   private static final String RESIZE = "InPlacePodVerticalScaling";
@@ -44,7 +43,7 @@ public final class NodeFeatures {
 
   private NodeFeatures() {}
 
-  /** A node whose version cannot be read, such as a simulated one, counts as recent. */
+  /** Returns the features that the node lacks. An unreadable version, as on a simulated node, counts as recent. */
   public static Set<String> lackedBy(Node node) {
     var lacked = new HashSet<>(List.of(RESIZE_POD, RESIZE_INIT, RESTART_ALL));
     var version = VERSION.matcher(node.status().nodeInfo().kubeletVersion());

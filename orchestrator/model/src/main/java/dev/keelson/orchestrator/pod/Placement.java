@@ -11,7 +11,7 @@ import java.util.OptionalLong;
 
 /** Predicts where the replacement of a pod could run, so that no pod is deleted in vain. Resources do not count. */
 public final class Placement {
-  /** The seconds that admission gives a pod without a toleration for nodes that are down. */
+  /** The {@code tolerationSeconds} that admission adds by default for not-ready and unreachable nodes. */
   public static final OptionalLong DEFAULT_TOLERATION = OptionalLong.of(300);
 
   private Placement() {}

@@ -8,7 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** The ResourceClaims of a pod, and its place among their consumers. */
+/** Finds the ResourceClaims of a pod, and whether they are reserved for it. */
 public final class PodClaims {
   /** Stands for the claim that a scheduler creates for extended resources. No entry of a pod can have this name. */
   public static final String EXTENDED = "(extended resources)";

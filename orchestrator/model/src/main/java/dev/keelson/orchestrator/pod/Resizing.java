@@ -51,7 +51,7 @@ public final class Resizing {
         condition.type().equals("PodResizePending") && condition.reason().equals("Infeasible"));
   }
 
-  /** Compares text only, so that the usual pod costs no copy and no parsing. */
+  /** Whether spec and status agree. Compares text only, so that the usual pod costs no copy and no parsing. */
   private static boolean isSettled(PodSpec spec, PodStatus status) {
     for (var container : spec.containers()) {
       if (!agree(container, status.containerStatuses())) {

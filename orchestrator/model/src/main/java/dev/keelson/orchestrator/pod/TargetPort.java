@@ -8,7 +8,7 @@ import dev.keelson.orchestrator.types.core.v1.ServicePort;
 import java.util.OptionalInt;
 import java.util.stream.Stream;
 
-/** Finds the port of a pod to which a port of a Service leads. */
+/** Resolves a Service port's {@code targetPort} for a pod. */
 public final class TargetPort {
   private TargetPort() {}
 

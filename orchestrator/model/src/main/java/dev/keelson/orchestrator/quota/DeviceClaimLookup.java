@@ -13,7 +13,7 @@ import java.util.function.Function;
  *
  * @param deviceClass finds a DeviceClass by name
  * @param servedPod finds the pod for whose extended resources a scheduler has created a claim. That pod is charged for
- *     the same devices. Any user can set an owner, so that alone is no proof
+ *     the same devices. An owner reference alone is not enough, because any user can set one
  */
 public record DeviceClaimLookup(
     Function<String, Optional<DeviceClass>> deviceClass, Function<ResourceClaim, Optional<Pod>> servedPod) {

@@ -6,7 +6,7 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.Set;
 
-/** Computes what objects of one kind use of a quota. */
+/** Computes the quota usage of one kind's objects, like a quota evaluator in Kubernetes. Stateless. */
 public interface Meter {
   /**
    * Returns the meter of a resource.

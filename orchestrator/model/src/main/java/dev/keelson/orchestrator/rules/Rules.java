@@ -157,8 +157,8 @@ public final class Rules {
   }
 
   /**
-   * An earlier version of Keelson may have stored what is invalid now. Its errors do not block other changes. Their
-   * paths change when list items move, so such an object may also get any change that the earlier checks accept.
+   * Returns an update's errors without those that the stored object already has (ratcheting). Error paths change when
+   * list items move, so an invalid stored object also accepts any update that the legacy rules accept.
    */
   private <F extends FieldValue> List<FieldError> changed(
       Function<FieldValue, F> cursor, ObjectNode object, ObjectNode old, Change<F> change) {

@@ -26,7 +26,7 @@ public final class AuthPage implements HttpHandler {
   private final Map<String, Entries> collections;
   private final Map<String, String> headers;
 
-  /** Creates the page. {@code clusterId} is hexadecimal. */
+  /** {@code clusterId} is hexadecimal. */
   public AuthPage(AuthTree tree, TreeService service, Passwords passwords, V2Guard guard, String clusterId) {
     var files = new AuthFiles(tree, service);
     var roles = new RoleEntries(tree, files);

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 /**
  * Users and roles as this member has applied them. Any thread may read; the applying thread updates them.
  *
- * <p>The paths are etcd's, including the directory above all of them: creating it advances the index too.
+ * <p>The paths are etcd's, including the parent {@code /2}, because creating it advances the index too.
  */
 public final class AuthTree implements CommitListener {
   static final TreePath HOME = path("/2");

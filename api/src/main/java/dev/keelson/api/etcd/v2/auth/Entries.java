@@ -3,7 +3,7 @@ package dev.keelson.api.etcd.v2.auth;
 import dev.keelson.store.model.Bytes;
 import java.util.concurrent.CompletableFuture;
 
-/** The operations on users or on roles. All of them may fail with {@link AuthRefusal}. */
+/** The operations on users or on roles. Thread-safe. Each may fail with {@link AuthRefusal}. */
 interface Entries {
   /** A successful response. */
   record Result(int status, Bytes body) {}

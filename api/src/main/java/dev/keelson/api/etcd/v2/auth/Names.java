@@ -26,7 +26,7 @@ record Names(List<String> list, boolean given) {
     return list.isEmpty();
   }
 
-  /** Adds names, sorted; {@code twice} gets those that are already there. */
+  /** Adds names, sorted; the callback gets those that are already there. */
   Names with(Names more, Consumer<String> twice) {
     var all = new TreeSet<>(list);
     for (var name : more.list) {
@@ -37,7 +37,7 @@ record Names(List<String> list, boolean given) {
     return of(all);
   }
 
-  /** Removes names; {@code missing} gets those that are not there. */
+  /** Removes names; the callback gets those that are not there. */
   Names without(Names less, Consumer<String> missing) {
     var all = new TreeSet<>(list);
     for (var name : less.list) {

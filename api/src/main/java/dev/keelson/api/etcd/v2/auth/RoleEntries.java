@@ -61,7 +61,7 @@ final class RoleEntries implements Entries {
     });
   }
 
-  /** Starts again after a concurrent change. */
+  /** Updates the role, and retries after a concurrent change. */
   private CompletableFuture<Role> change(Role.Desired desired) {
     var name = desired.role().name();
     var old = tree.role(name).orElseThrow(() -> missing(name));

@@ -96,7 +96,7 @@ final class UserEntries implements Entries {
     });
   }
 
-  /** Starts again after a concurrent change. */
+  /** Updates the user, and retries after a concurrent change. */
   private CompletableFuture<User> change(User.Desired desired) {
     var old = existing(desired.name());
     return hash(desired, old.value()).thenCompose(hash -> {

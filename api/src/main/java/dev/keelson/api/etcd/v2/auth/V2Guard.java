@@ -31,9 +31,6 @@ public final class V2Guard {
   private final Passwords passwords;
   private final RootRights v3;
 
-  /**
-   * @param v3 recognizes the root user of the v3 API
-   */
   public V2Guard(AuthTree tree, Passwords passwords, RootRights v3) {
     this.tree = tree;
     this.passwords = passwords;
@@ -125,7 +122,7 @@ public final class V2Guard {
     return has(call, User::isRoot, () -> false);
   }
 
-  /** Whether the caller is a user with the rights; {@code guest} decides for callers without credentials. */
+  /** Whether the caller is a user that the predicate accepts; {@code guest} decides for callers without credentials. */
   private CompletableFuture<Boolean> has(HttpCall call, Predicate<User> rights, BooleanSupplier guest) {
     if (!call.header("authorization").orElse("").isEmpty()) {
       return CredentialReader.of(call) instanceof Credentials.Password login ? fits(login, rights) : NO;

@@ -10,9 +10,8 @@ import java.util.Deque;
 import java.util.Optional;
 
 /**
- * Streams a directory that is too large for memory: the next piece is read when the previous one has been sent. Reader
- * threads create the pieces, while the connection's thread reports that the client has disconnected, so both hold this
- * object's lock when they use the cursor.
+ * Streams a directory that is too large for memory, reading a chunk when the previous one has been sent. Reader threads
+ * use the cursor under this object's lock, as does the connection's thread, which closes it on disconnect.
  */
 final class KeysListing {
   /** Large enough to amortize a thread hop, but small relative to a connection's outbox. */

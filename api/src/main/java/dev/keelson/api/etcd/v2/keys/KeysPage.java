@@ -27,7 +27,7 @@ public final class KeysPage implements HttpHandler {
   private final V2Guard guard;
   private final CatchUp catchUp;
 
-  /** Creates the page. {@code clusterId} is hexadecimal. */
+  /** {@code clusterId} is hexadecimal. */
   public KeysPage(TreeService tree, V2Guard guard, CatchUp catchUp, String clusterId, Supplier<RaftStatus> raft) {
     this.tree = tree;
     this.guard = guard;

@@ -5,12 +5,7 @@ import dev.keelson.store.model.Bytes;
 import dev.keelson.store.v2.TtlOptions;
 import java.util.Optional;
 
-/**
- * The validated parameters of a request. Absent numbers are 0 and absent booleans false, unless their absence has a
- * meaning.
- *
- * @param ttl the TTL in seconds, if given
- */
+/** The validated parameters of a request. Absent numbers are 0 and absent booleans false; {@code ttl} is seconds. */
 record KeysParameters(
     Form form,
     long prevIndex,

@@ -18,9 +18,7 @@ final class KeysParser {
 
   private final LongSupplier nowNanos;
 
-  /**
-   * @param nowNanos the Unix time, from which TTLs count
-   */
+  /** {@code nowNanos} supplies the Unix time, from which TTLs count. */
   KeysParser(LongSupplier nowNanos) {
     this.nowNanos = nowNanos;
   }

@@ -17,8 +17,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
 /**
- * The pages of the peer port for new members: {@code /members}, with ids as numbers and without empty fields, and
- * {@code /version}. Patroni and etcd's proxies read them too.
+ * The HTTP endpoints of the peer port for new members: {@code /members}, with ids as numbers and without empty fields,
+ * and {@code /version}. Patroni and etcd's proxies read them too.
  */
 public final class MembersForPeers implements PeerPages {
   private static final Page NOT_ALLOWED = new Page("405 Method Not Allowed",
@@ -30,7 +30,7 @@ public final class MembersForPeers implements PeerPages {
   private final String clusterId;
   private final ClusterVersion version;
 
-  /** Creates the pages. {@code clusterId} is hexadecimal. */
+  /** {@code clusterId} is hexadecimal. */
   public MembersForPeers(Store store, Executor readers, String clusterId, ClusterVersion version) {
     this.store = store;
     this.readers = readers;

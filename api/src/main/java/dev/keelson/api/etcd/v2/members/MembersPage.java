@@ -31,7 +31,7 @@ public final class MembersPage implements HttpHandler {
   private final LongSupplier leaderId;
   private final Map<String, String> headers;
 
-  /** Creates the page. {@code leaderId} gives 0 without a leader, and {@code clusterId} is hexadecimal. */
+  /** {@code leaderId} gives 0 without a leader, and {@code clusterId} is hexadecimal. */
   public MembersPage(MemberChanges changes, V2Guard guard, LongSupplier leaderId, String clusterId) {
     this.changes = changes;
     this.guard = guard;

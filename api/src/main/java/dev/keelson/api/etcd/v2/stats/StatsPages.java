@@ -27,7 +27,7 @@ public final class StatsPages {
   private final LeaderTracker leaderTracker;
   private final Supplier<TreeStats> tree;
 
-  /** Creates the pages. {@code startedUnix} is the start of the process, in nanoseconds. */
+  /** {@code startedUnix} is the start of the process, in nanoseconds. */
   public StatsPages(
       String name, long memberId, long startedUnix, Replica replica, LeaderTracker leaderTracker,
           Supplier<TreeStats> tree) {
@@ -39,7 +39,6 @@ public final class StatsPages {
     this.tree = tree;
   }
 
-  /** Returns the pages, keyed by path. */
   public Map<String, Page> pages() {
     return Map.of(
         "/v2/stats/self", Texts.getOnly(this::self),

@@ -48,11 +48,7 @@ final class ByteSink {
     bytes[length++] = (byte) rest;
   }
 
-  /**
-   * Turns the bytes from {@code start} on into a protobuf field, by inserting its tag and length before them.
-   *
-   * @param tag number and wire type
-   */
+  /** Turns the bytes from {@code start} on into a protobuf field, by inserting its tag and length before them. */
   void enclose(int start, int tag) {
     var end = length;
     varint(tag);

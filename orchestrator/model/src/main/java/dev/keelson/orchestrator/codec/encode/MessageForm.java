@@ -16,17 +16,12 @@ import org.jspecify.annotations.Nullable;
 final class MessageForm {
   private static final byte[] NOTHING = {};
 
-  /** The cache of forms. It is bounded, because only built-in types have protobuf. */
+  /** Bounded, because only built-in types have protobuf. */
   private static final Map<StructShape, MessageForm> KNOWN = new ConcurrentHashMap<>();
 
   sealed interface Part {}
 
-  /**
-   * A field.
-   *
-   * @param position the field's index in the struct
-   * @param absent the bytes to write if it is not set
-   */
+  /** A field, by its index in the struct, with the bytes to write if it is unset. */
   record Slot(int position, Absent absent) implements Part {}
 
   /** An embedded struct, whose fields are the outer one's in JSON. */

@@ -41,7 +41,7 @@ public final class Conversions {
         conversion.misspelled("webhookClientConfig").with(conversion.webhook().clientConfig().node()));
   }
 
-  /** Rejects replacing a working bundle with the placeholder that manifests often have for a controller to fill. */
+  /** Rejects replacing a valid CA bundle with a placeholder, which manifests often have for a controller to fill. */
   static void checkCaBundle(CustomResourceConversionField conversion, CustomResourceConversionField old) {
     var bundle = client(conversion).caBundle();
     if (conversion.strategy().is("Webhook") && isPlaceholder(bundle.text())

@@ -21,7 +21,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Validates a CustomResourceDefinition, except for what its versions say about their objects. */
+/** Validates a CustomResourceDefinition, except for the schemas and other per-version details of its objects. */
 final class Definitions {
   static final KindRules<?> RULES = KindRules.of(CustomResourceDefinitionField::of, Definitions::created)
       .changing(Change.rechecked(Definitions::common).and(Definitions::changed))

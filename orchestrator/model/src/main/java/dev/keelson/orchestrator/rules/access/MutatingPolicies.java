@@ -34,7 +34,7 @@ final class MutatingPolicies {
     operations(binding.spec().matchResources());
   }
 
-  /** A deletion has no object to change. */
+  /** Rejects DELETE, which has no object to mutate. */
   private static void operations(MatchResourcesField match) {
     match.resourceRules().stream().flatMap(rule -> rule.operations().stream())
         .filter(operation -> operation.text().equals("DELETE"))

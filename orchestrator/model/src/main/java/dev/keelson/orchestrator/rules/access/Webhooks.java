@@ -189,7 +189,7 @@ final class Webhooks {
   }
 
   private static void service(ServiceReferenceField service) {
-    // Kubernetes confuses the paths of these two.
+    // Kubernetes reports a missing name under namespace, and vice versa.
     Values.requiredText(service.name().shownAs(service.namespace()));
     Values.requiredText(service.namespace().shownAs(service.name()));
     port(service.port());

@@ -1,5 +1,5 @@
 /**
- * Validation of access control and API extensions: roles, bindings, certificates, webhooks, definitions.
+ * Validation of access control and API extensions: roles, bindings, certificates, webhooks, CRDs.
  *
  * <p>Start at {@link dev.keelson.orchestrator.rules.access.AccessRules}. Authorization checks whether a user may grant
  * a role. Stateless; runs on the caller's thread.

@@ -106,7 +106,7 @@ public class FieldValue {
     return at(key);
   }
 
-  /** A path that Kubernetes reports, although the schema has no such field here. */
+  /** Returns a field that is not in the schema here, but under whose path Kubernetes reports errors. */
   public FieldValue misspelled(String name) {
     return at(name);
   }
@@ -323,7 +323,7 @@ public class FieldValue {
     }
   }
 
-  /** Kubernetes 1.35 renamed qualified names. */
+  /** Restores the wording "qualified name" for releases before 1.35, which replaced it with "label key". */
   private FieldError worded(FieldError error) {
     return release.atLeast(Release.V1_35) ? error
         : new FieldError(error.path(), error.reason(), error.body().replace("a valid label key ", "a qualified name "));
@@ -354,7 +354,7 @@ public class FieldValue {
     return found.isEmpty();
   }
 
-  /** Returns this value under another path, for the paths that Kubernetes misspells. */
+  /** Returns this value under another path, for errors that Kubernetes reports under a wrong path. */
   public FieldValue shownAs(FieldValue place) {
     return place.with(node);
   }
@@ -364,7 +364,7 @@ public class FieldValue {
     return present() ? this : with(IntNode.valueOf(0));
   }
 
-  /** A map that is absent is shown as Go shows it. */
+  /** Replaces an absent value with null, which is how Go shows a nil map. */
   public FieldValue orEmptyMap() {
     return present() ? this : with(NullNode.getInstance());
   }

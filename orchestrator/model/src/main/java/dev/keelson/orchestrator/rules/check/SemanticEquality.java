@@ -55,7 +55,7 @@ public final class SemanticEquality {
     return names;
   }
 
-  /** A struct whose fields are all empty is not looked into: Go's pointer to it would still count as set. */
+  /** Does not recurse: a struct with only empty fields is not empty, because Go's pointer to it would be set. */
   private static boolean empty(JsonNode value) {
     return switch (value.getNodeType()) {
       case MISSING, NULL -> true;

@@ -79,7 +79,7 @@ public final class Values {
     }
   }
 
-  /** An empty text only survives decoding in an optional field, where Kubernetes refuses it. */
+  /** Checks an optional field. A present but empty value is unsupported too, except under legacy rules. */
   public static void supportedIfPresent(FieldValue text, Collection<String> values) {
     if (!text.blank() || (text.present() && !text.legacyRules())) {
       supported(text, values);

@@ -55,7 +55,7 @@ final class Events {
     }
   }
 
-  /** The one field that errors call by its name in events.k8s.io. */
+  /** Returns {@code reportingComponent} under its events.k8s.io name, which errors use for this field only. */
   private static FieldValue reportingController(EventField event) {
     return event.misspelled("reportingController").with(event.reportingComponent().node());
   }

@@ -20,7 +20,7 @@ final class Nodes {
 
   private Nodes() {}
 
-  /** Kubernetes does not check the swap capacity in writes of the status. */
+  /** Also checks the swap capacity, which Kubernetes does only on creation. */
   static void created(NodeField node) {
     check(node);
     var swap = node.status().nodeInfo().swap().capacity();
