@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Runs the admission plugins in Kubernetes' order (apiserver's recommended plugin order). */
+/** Runs the admission plugins in Kubernetes' recommended order, on the request's thread. Immutable. */
 public final class Admission {
   /** Admits every request unchanged. */
   public static final Admission NONE = new Admission(List.of(), List.of());

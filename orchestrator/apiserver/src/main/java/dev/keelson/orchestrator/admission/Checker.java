@@ -1,12 +1,8 @@
 package dev.keelson.orchestrator.admission;
 
-/** A validating plugin. Runs after the object was found valid. */
+/** A validating plugin, which runs on the request's thread after validation. Implementations must be thread-safe. */
 @FunctionalInterface
 public interface Checker {
-  /**
-   * Returns when the write is admitted.
-   *
-   * @throws dev.keelson.orchestrator.status.Refusal if the write is rejected
-   */
+  /** Throws a {@link dev.keelson.orchestrator.status.Refusal} to reject the write. */
   void check(Review review);
 }

@@ -4,9 +4,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.resource.Resource;
 import java.util.List;
 
-/** Converts an object to other versions of its resource, for webhooks and policies that know only one of them. */
+/** Converts an object to other versions of its resource, for webhooks and policies that know only one. Thread-safe. */
 public interface Forms {
-  /** The implementation for resources that have only one version. */
   Forms ONE = new Forms() {
     @Override
     public List<Resource> of(Resource resource) {

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 
-/** Lets plugins read other objects. Resources are named by their stored version: group and plural. */
+/** Lets plugins read other objects, by the group and plural of their stored version. Thread-safe. */
 public interface Lookup {
   /** Returns an object from the cache, which may be slightly stale. The namespace is empty for cluster scope. */
   Optional<ObjectNode> find(String group, String plural, String namespace, String name);
@@ -66,7 +66,6 @@ public interface Lookup {
     return type.views(views(type.group(), type.plural(), namespace));
   }
 
-  /** Returns the converter between the versions of a resource. */
   default Forms forms() {
     return Forms.ONE;
   }

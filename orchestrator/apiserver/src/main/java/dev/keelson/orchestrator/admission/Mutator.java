@@ -1,13 +1,9 @@
 package dev.keelson.orchestrator.admission;
 
-/** A mutating plugin. Runs before validation, in Kubernetes' order. */
+/** A mutating plugin, which runs on the request's thread before validation. Implementations must be thread-safe. */
 @FunctionalInterface
 public interface Mutator {
-  /**
-   * Changes the object in place, or leaves it.
-   *
-   * @throws dev.keelson.orchestrator.status.Refusal when the write is not admitted
-   */
+  /** May change the object in place, or throw a {@link dev.keelson.orchestrator.status.Refusal} to reject it. */
   void mutate(Review review);
 
   /** Mutates the object in the first of up to two passes over all plugins. */

@@ -2,7 +2,7 @@ package dev.keelson.orchestrator.admission;
 
 import dev.keelson.orchestrator.user.User;
 
-/** Checks with the authorizers whether a user may do something that a write implies. */
+/** Checks with the authorizers whether a user may do something that a write implies. Thread-safe. */
 @FunctionalInterface
 public interface Permission {
   /** Whether the user may do this with an object; {@code namespace} is empty for cluster scope. */

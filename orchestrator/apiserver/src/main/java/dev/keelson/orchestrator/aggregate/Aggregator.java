@@ -129,7 +129,7 @@ public final class Aggregator {
     return headers;
   }
 
-  /** A certificate may contain any name, but a header cannot contain line breaks. */
+  /** Rejects a value with line breaks, which a name from a certificate may contain. */
   private static Header header(String name, String value) {
     try {
       return new Header(name, value);

@@ -182,7 +182,7 @@ public final class Availability implements AutoCloseable {
     return well.get();
   }
 
-  /** Discovery is updated before the condition, for which clients wait before they read discovery. */
+  /** Updates discovery before the condition, because clients wait for the condition and then read discovery. */
   private boolean check(Registration registration) {
     long number = checks.incrementAndGet();
     var resources = APIResourceList.ABSENT;

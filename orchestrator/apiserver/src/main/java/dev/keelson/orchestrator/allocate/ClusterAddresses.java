@@ -54,7 +54,7 @@ final class ClusterAddresses {
     }
   }
 
-  /** The cache may lack a ServiceCIDR from the same manifest as the Service, so a refusal needs a fresh list. */
+  /** Callers retry with {@code fresh}: the cache may lack a ServiceCIDR from the same manifest as the Service. */
   private boolean isInRange(IPFamily family, String address, boolean fresh) {
     return ranges.ready(family, fresh).stream().anyMatch(range -> range.network().hasHost(address));
   }

@@ -6,7 +6,7 @@ import java.util.Optional;
 
 /**
  * Access to the few objects in the store that record allocations, one write at a time. Keys are relative to the
- * registry's root, such as {@code ipaddresses/10.96.0.1}.
+ * registry's root, such as {@code ipaddresses/10.96.0.1}. Thread-safe.
  *
  * <p>An exception always means that the result is unknown, never that the write was refused.
  */

@@ -2,10 +2,7 @@ package dev.keelson.orchestrator.allocate;
 
 /** The limits of allocation. */
 final class Limits {
-  /**
-   * Random addresses that are tried before all are listed: when a quarter of the range is in use, one service in 65,000
-   * needs the list.
-   */
+  /** Random tries before all addresses are listed. With a quarter of the range in use, 1 in 65,000 needs the list. */
   static final int GUESSES_MAX = 8;
 
   /**

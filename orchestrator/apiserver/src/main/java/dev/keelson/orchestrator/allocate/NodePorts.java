@@ -88,7 +88,7 @@ final class NodePorts {
   }
 
   /**
-   * Discards the stored allocations after the range was changed. The new record contains the ports of all existing
+   * Rebuilds the stored allocations if the range has changed. The new record contains the ports of all existing
    * services, so none of them is allocated again.
    *
    * @param needed is only called when the range has changed

@@ -2,10 +2,7 @@ package dev.keelson.orchestrator.allocate;
 
 import java.util.concurrent.locks.ReentrantLock;
 
-/**
- * Lets one request of this server at a time change the object of node ports, because concurrent ones would only cause
- * conflicts. The lock is fair, so no request waits forever.
- */
+/** A fair lock that serializes this server's changes of the node port record, which would otherwise conflict. */
 final class RangeGate {
   private final ReentrantLock lock = new ReentrantLock(true);
 

@@ -5,7 +5,7 @@ import dev.keelson.orchestrator.schema.StructShape;
 import java.util.List;
 import java.util.Optional;
 
-/** Converts an object for managers that wrote it in another version, where the same field may have another path. */
+/** Converts an object for managers that used another version, where paths may differ. Runs on the request's thread. */
 public interface Conversion {
   /** The conversion for kinds whose fields have the same paths in all versions. */
   Conversion NONE = new Conversion() {

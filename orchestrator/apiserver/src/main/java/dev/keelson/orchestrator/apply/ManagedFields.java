@@ -15,8 +15,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Records which client manages which field of an object (apimachinery's managedfields). Entries of other versions
- * than the writer's are kept, and have the same paths unless its {@link Conversion} says otherwise.
+ * Records which client manages which field of an object (apimachinery's managedfields). Entries of other versions than
+ * the writer's are kept, and have the same paths unless its {@link Conversion} says otherwise. Thread-safe.
  */
 public final class ManagedFields {
   private static final ObjectNode EMPTY = JsonNodeFactory.instance.objectNode();
@@ -53,8 +53,7 @@ public final class ManagedFields {
     }
     var managers = managers(own, Entries.in(before), writer);
     if (!managers.isEmpty() || old.isEmpty()) {
-      // Otherwise, fields have not been tracked from the beginning, or a client has removed managedFields: tracking
-      // starts with an apply.
+      // An existing object without managedFields stays untracked until its first apply.
       new Update(managers, now()).update(new VersionedChanges(changes, before, object, writer)::inOrOwn, writer);
       managers.cap();
     }

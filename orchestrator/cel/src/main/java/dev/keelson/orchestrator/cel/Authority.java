@@ -2,18 +2,15 @@ package dev.keelson.orchestrator.cel;
 
 import dev.keelson.orchestrator.cel.type.Declared;
 
-/** The variable {@code authorizer} of expressions, for one user. */
+/** The CEL variable {@code authorizer}, for one user. Called on the thread that evaluates the expression. */
 public interface Authority {
   /** The CEL type of the variable. */
   Declared TYPE = Declared.opaque("kubernetes.authorization.Authorizer");
 
-  /** Returns the authorizer for a service account. */
   Authority as(String namespace, String name);
 
-  /** Decides whether the user may access a non-resource path. */
   Ruling decide(String path, String verb);
 
-  /** Decides whether the user may access a resource. */
   Ruling decide(Aim aim, String verb);
 
   /** {@code authorizer.path(path)}. */

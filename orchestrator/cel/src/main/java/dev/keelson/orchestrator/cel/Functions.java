@@ -11,7 +11,9 @@ import java.util.Map;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 
-/** Collects the declarations and implementations of functions. A name may have several overloads. */
+/**
+ * Collects the declarations and implementations of functions. One thread uses an instance, while it builds a library.
+ */
 @SuppressWarnings("Immutable") // the captured objects, such as tables of forms, are never changed
 final class Functions {
   private final Map<String, List<CelOverloadDecl>> overloads = new LinkedHashMap<>();
@@ -72,7 +74,7 @@ final class Functions {
     return this;
   }
 
-  /** Implements an overload that the language declares. It must join the others of its name, or it would hide them. */
+  /** Implements a standard overload. It is bound together with the others of its name, or it would hide them. */
   <A> Functions standard(String name, String overload, Class<A> argument, Function<A, Object> body) {
     bind(name, CelFunctionBinding.from(overload, argument, body::apply));
     return this;

@@ -117,11 +117,7 @@ public final class Language {
     return other == release ? this : new Language(variables, other, additions, mutations, stored);
   }
 
-  /**
-   * Compiles an expression.
-   *
-   * @throws BadExpression if it is invalid, with the position of the error
-   */
+  /** Compiles an expression, or throws a {@link BadExpression} with the position of the error. */
   public Expression compile(String text) {
     try {
       var own = celFor(text);
@@ -145,11 +141,7 @@ public final class Language {
     }
   }
 
-  /**
-   * Type-checks an expression without evaluating it.
-   *
-   * @throws BadExpression if it is invalid, with the position of the error
-   */
+  /** Type-checks an expression, or throws a {@link BadExpression} with the position of the error. */
   public Outline examine(String text) {
     return new Outline(checked(celFor(text), text));
   }

@@ -18,11 +18,7 @@ public final class Patterns {
 
   private Patterns() {}
 
-  /**
-   * Compiles a pattern in Go's syntax.
-   *
-   * @throws PatternSyntaxException if it is invalid or too large
-   */
+  /** Compiles a pattern in Go's syntax. Throws {@link PatternSyntaxException} if it is invalid or too large. */
   public static Pattern compile(String pattern) {
     var outer = new ArrayDeque<Long>();
     long total = 0;

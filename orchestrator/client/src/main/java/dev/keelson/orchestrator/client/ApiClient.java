@@ -79,11 +79,7 @@ public interface ApiClient {
     return type.views(list(ResourceType.of(type), selection, tree -> trimming.accept(type.view(tree))).items());
   }
 
-  /**
-   * Creates an object.
-   *
-   * @param object needs no apiVersion and kind
-   */
+  /** Creates an object, which needs no apiVersion and kind. */
   ObjectNode create(ResourceType type, String namespace, ObjectNode object);
 
   default <T extends ApiObject> T create(ObjectType<T> type, String namespace, T object) {

@@ -6,7 +6,7 @@ import java.time.InstantSource;
 import java.util.function.Function;
 import java.util.function.ToIntFunction;
 
-/** Counts and times the requests of another transport. */
+/** Counts and times the requests of another transport. Thread-safe. */
 public final class MeteredTransport implements Transport {
   private final Transport transport;
   private final ClientMetrics metrics;

@@ -6,7 +6,6 @@ import dev.keelson.orchestrator.view.View;
 /**
  * A patch for an object.
  *
- * @param contentType which kind of patch this is
  * @param subresource empty for the object itself
  * @param query additional URL-encoded query parameters, or empty
  */

@@ -12,11 +12,7 @@ import java.util.Arrays;
 final class StatusReader {
   private StatusReader() {}
 
-  /**
-   * Converts a Status to a refusal.
-   *
-   * @param code the HTTP status, used if the body is not a Status
-   */
+  /** Uses the HTTP status {@code code} if the body is not a Status. */
   static Refusal read(int code, Status body) {
     int status = body.code() == 0 ? code : body.code();
     var message = body.hasMessage() ? body.message() : "the server responded with status " + code;

@@ -6,7 +6,7 @@ import dev.keelson.serving.metrics.Family;
 import dev.keelson.serving.metrics.Family.Kind;
 import java.util.Map;
 
-/** The metric from which alerts learn that components have different versions. */
+/** The metric {@code kubernetes_build_info}, with which alerts detect version skew. */
 public final class BuildInfo {
   private BuildInfo() {}
 

@@ -39,7 +39,6 @@ public final class SchedulerMetrics {
     pending = now;
   }
 
-  /** Clears the queue sizes when the scheduler stops. */
   public void leave() {
     pending = List.of();
   }

@@ -68,7 +68,7 @@ public final class ZPages {
    * The start time and versions.
    *
    * @param accept the request's Accept header, or empty
-   * @param paths the component's pages for debugging
+   * @param paths the component's debugging endpoints
    * @throws dev.keelson.orchestrator.status.Refusal 406
    */
   public Reply statusz(String accept, Collection<String> paths) {
@@ -82,11 +82,7 @@ public final class ZPages {
     return reply(accept, "Statusz", status, status);
   }
 
-  /**
-   * The values of all flags.
-   *
-   * @throws dev.keelson.orchestrator.status.Refusal 406
-   */
+  /** Returns the values of all flags, or throws a 406 refusal. */
   public Reply flagz(String accept) {
     var fields = JsonNodeFactory.instance.objectNode();
     var values = fields.putObject("flags");

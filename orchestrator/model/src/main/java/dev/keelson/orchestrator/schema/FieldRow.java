@@ -36,7 +36,7 @@ record FieldRow(
     return markers.contains(marker);
   }
 
-  /** The value of the first marker with this name. */
+  /** Returns the value of the first marker with this name. */
   Optional<String> marker(String name) {
     return all(name).stream().findFirst();
   }

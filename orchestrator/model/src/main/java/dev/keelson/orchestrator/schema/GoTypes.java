@@ -97,7 +97,6 @@ final class GoTypes {
     return new StructShape(groupVersion, goType, false);
   }
 
-  /** Returns a struct that must exist. */
   StructShape struct(String goType, String groupVersion) {
     return known(goType, groupVersion).orElseThrow(
         () -> new IllegalStateException("kube-schema.tsv: " + goType + " in " + groupVersion + " is not a struct"));

@@ -9,7 +9,7 @@ import java.util.Map;
  * @param group the API group, as in {@code rbac.authorization.k8s.io}; empty for the core group
  */
 public record Kind(String group, String version, String kind, boolean clusterScoped, StructShape shape) {
-  /** The group version whose kinds are known everywhere. */
+  /** Its kinds, such as Status, are valid in every group and version. */
   static final String META = "meta.k8s.io/v1";
 
   private static final Map<String, String> GROUPS = groups();

@@ -13,6 +13,6 @@ public sealed interface Member {
    */
   record Plain(int number, Field field, String goType, boolean wrapped, boolean pointer) implements Member {}
 
-  /** An embedded struct: a message of its own here, whose fields stand among the outer ones in JSON. */
+  /** An embedded struct: a nested message in protobuf, but inlined in JSON. */
   record Embedded(int number, StructShape shape) implements Member {}
 }

@@ -33,7 +33,6 @@ public final class Schema {
     return new Schema(types, Kind.byName(table, types));
   }
 
-  /** Created on first use. */
   private static final class Loaded {
     private static final Schema SCHEMA = read();
   }

@@ -8,10 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/**
- * Creates shapes from the table: first all structs without fields, so that they can refer to each other, then the
- * fields.
- */
+/** Creates all structs first and then their fields, so that structs can refer to each other. Used by one thread. */
 final class ShapeBuilder {
   private final Table table;
   private final Map<TypeName, StructShape> structs = new LinkedHashMap<>();
@@ -44,7 +41,7 @@ final class ShapeBuilder {
     }
   }
 
-  /** The embedded struct's fields join the outer one's; on the wire it is a message of its own if it has a number. */
+  /** Inlines an embedded struct's fields. In protobuf it stays a nested message, if it has a field number. */
   private void flatten(StructShape outer, FieldRow row, String groupVersion) {
     var embedded = types.struct(row.goType(), groupVersion);
     var copy = new StructShape(embedded.groupVersion(), embedded.type(), embedded.atomic());

@@ -9,7 +9,7 @@ import java.util.TreeSet;
 
 /**
  * Parses {@code x in (a,b),y!=c,!z}. The grammar and the messages are those of apimachinery's labels.Parse: "in" and
- * "notin" are only operators after a key.
+ * "notin" are only operators after a key. One instance serves one call.
  */
 final class LabelSelectorParser {
   private static final String BINARY_OPERATORS = "in, notin, =, ==, !=, gt, lt";

@@ -3,7 +3,7 @@ package dev.keelson.orchestrator.selector;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A piece of a label selector. */
+/** A lexical token of a label selector. */
 record Token(Type type, String text) {
   enum Type {
     WORD,

@@ -25,7 +25,7 @@ public record FieldError(String path, String reason, String body) {
     body = shortened(body);
   }
 
-  /** Keeps the end as well, which says what is wrong. */
+  /** Cuts out the middle, because the end says what is wrong. */
   private static String shortened(String text) {
     return text.length() <= CHARS_MAX
         ? text

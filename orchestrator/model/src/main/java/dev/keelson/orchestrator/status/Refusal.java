@@ -15,9 +15,7 @@ public final class Refusal extends RuntimeException {
   private final transient String continueToken;
 
   /**
-   * A refusal with a code of its own.
-   *
-   * @param details empty for errors that Kubernetes sends without this part
+   * @param details empty for errors that Kubernetes sends without details
    */
   public Refusal(Reason reason, int code, String message, Optional<Details> details) {
     this(reason, code, message, details, "");
@@ -39,7 +37,6 @@ public final class Refusal extends RuntimeException {
     this(reason, reason.code(), message, Optional.empty());
   }
 
-  /** Returns this refusal with a continue token for the rest of a list. */
   public Refusal continuing(String token) {
     return new Refusal(reason, code, text(), details, token);
   }

@@ -37,11 +37,7 @@ public final class ClientCertificates {
   private final InstantSource clock;
   private volatile Trust last = new Trust(List.of());
 
-  /**
-   * Trusts certificates of these CAs.
-   *
-   * @param authorities {@code --client-ca-file}
-   */
+  /** Trusts certificates of the CAs in {@code --client-ca-file}. */
   public ClientCertificates(List<X509Certificate> authorities, InstantSource clock) {
     this(() -> authorities, clock);
   }

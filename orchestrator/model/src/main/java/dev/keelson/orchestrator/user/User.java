@@ -32,7 +32,6 @@ public record User(String name, String uid, List<String> groups, Map<String, Lis
     return isIn(Names.AUTHENTICATED) && !name.equals(Names.ANONYMOUS);
   }
 
-  /** Returns the user with this group appended, unless it is already a member. */
   public User and(String group) {
     return isIn(group) ? this : new User(name, uid, Stream.concat(groups.stream(), Stream.of(group)).toList(), extra);
   }

@@ -8,11 +8,7 @@ import java.math.BigInteger;
  * @param bits 32 or 128
  */
 public record IpNumber(int bits, BigInteger number) {
-  /**
-   * Parses an address.
-   *
-   * @throws IllegalArgumentException when the text is not an address
-   */
+  /** Parses an address, or throws an {@link IllegalArgumentException}. */
   public static IpNumber of(String text) {
     var bytes = IpSyntax.parse(text).orElseThrow(() -> new IllegalArgumentException("invalid IP: " + text))
         .getAddress();

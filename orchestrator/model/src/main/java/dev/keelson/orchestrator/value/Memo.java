@@ -21,7 +21,7 @@ public final class Memo<V> {
     this.function = function;
   }
 
-  /** Exceptions of the function are not cached. */
+  /** Returns the function's result. Exceptions are not cached. */
   public V of(String text) {
     if (text.length() > CHARACTERS_MAX) {
       return function.apply(text);

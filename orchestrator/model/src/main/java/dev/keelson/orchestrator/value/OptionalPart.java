@@ -3,7 +3,7 @@ package dev.keelson.orchestrator.value;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** What {@code --disable} turns off in the whole cluster. */
+/** A built-in component that {@code --disable} turns off in the whole cluster. */
 public enum OptionalPart {
   DNS("dns", "coredns"),
   LOAD_BALANCER("load-balancer", "servicelb");

@@ -86,7 +86,7 @@ record QuantityText(BigDecimal number, int exponent, Quantity.Form form) {
         return exponent;
       }
     } catch (NumberFormatException notANumber) {
-      // The same refusal as for one that is too large.
+      // Reported below, like an exponent that is too large.
     }
     throw new InvalidValue(WRONG_SUFFIX);
   }

@@ -6,9 +6,7 @@ import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
 
-/**
- * Parses a time like Go's time.Parse, with the same errors: from left to right, one part of the layout after another.
- */
+/** Parses a time like Go's time.Parse, with the same errors. One instance serves one call. */
 final class TimeText {
   static final String SECONDS = "2006-01-02T15:04:05Z07:00";
   static final String MICROS = "2006-01-02T15:04:05.000000Z07:00";

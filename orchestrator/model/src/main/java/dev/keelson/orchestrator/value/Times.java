@@ -5,9 +5,7 @@ import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
 
-/**
- * Formats times as Kubernetes does: RFC 3339 in UTC, with whole seconds or exactly six digits after the decimal point.
- */
+/** Formats and parses times as Kubernetes does: RFC 3339 in UTC, with whole seconds or microseconds. */
 public final class Times {
   /** Go's zero time, which Kubernetes writes as null. */
   public static final Instant ZERO = Instant.parse("0001-01-01T00:00:00Z");
@@ -73,7 +71,7 @@ public final class Times {
         return time;
       }
     } catch (DateTimeException | ArithmeticException beyond) {
-      // The same refusal as below.
+      // Reported below.
     }
     throw new InvalidValue("Time.MarshalJSON: year outside of range [0,9999]");
   }

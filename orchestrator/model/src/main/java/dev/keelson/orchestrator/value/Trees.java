@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Map;
 
-/** Helper methods for JSON trees where Jackson's own behave differently than JSON's rules. */
+/** Compares, copies and sorts JSON trees, where Jackson's own methods do not fit. */
 public final class Trees {
   private Trees() {}
 

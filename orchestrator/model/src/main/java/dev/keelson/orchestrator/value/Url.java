@@ -110,7 +110,7 @@ public record Url(String scheme, String host, String rawPath, String rawQuery) {
     return host.contains(":") && last.matches("\\d*+") ? last : "";
   }
 
-  /** The path as it was written if that needs no more escapes; otherwise it is escaped anew as a whole. */
+  /** Returns the path as written if it is fully escaped; otherwise decodes and re-escapes it. */
   public String escapedPath() {
     if (ESCAPED_PATH.matcher(rawPath).matches()) {
       return rawPath;
@@ -122,7 +122,7 @@ public record Url(String scheme, String host, String rawPath, String rawQuery) {
         .collect(Collectors.joining());
   }
 
-  /** Pairs with a semicolon or a wrong escape are left out. */
+  /** Parses the query, skipping pairs with a semicolon or an invalid escape. */
   public Map<String, List<String>> query() {
     var query = new LinkedHashMap<String, List<String>>();
     for (var pair : rawQuery.split("&", -1)) {

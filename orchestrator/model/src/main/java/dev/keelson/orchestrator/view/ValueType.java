@@ -47,7 +47,7 @@ public final class ValueType<T> {
     return new ValueType<>(view, View::json);
   }
 
-  /** The text of {@code unrecognized} is lost in reading, so it cannot be written. */
+  /** Returns the type of an enum. Writing {@code unrecognized} throws, because reading has lost its text. */
   public static <E extends Enum<E>> ValueType<E> enumeration(Function<String, E> parser, E unset, E unrecognized) {
     return new ValueType<>(node -> parser.apply(node.asText("")), value -> {
       if (value == unrecognized) {

@@ -8,9 +8,7 @@ public final class VolumeAnnotations {
   /** On a claim: both sides of the binding have been written. */
   public static final String BIND_COMPLETED = "pv.kubernetes.io/bind-completed";
 
-  /**
-   * On volumes and claims: the controller chose the other side, not the user, so the reference can be removed again.
-   */
+  /** On volumes and claims: the controller, not the user, made the binding, so it may undo it. */
   public static final String BOUND_BY_CONTROLLER = "pv.kubernetes.io/bound-by-controller";
 
   /** On a volume: its provisioner, which therefore has to delete it. */

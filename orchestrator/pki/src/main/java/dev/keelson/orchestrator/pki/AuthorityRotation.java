@@ -66,7 +66,7 @@ public record AuthorityRotation(Issuer issuer, InstantSource clock) implements K
     return changes;
   }
 
-  /** The cross certificates stay: they give the old key no power, and running pods have read only the old CA. */
+  /** Keeps the cross certificates: they give the old key no power, and running pods know only the old CA. */
   @Override
   public Map<String, String> retire(Map<String, String> files) throws IOException {
     var changes = new HashMap<String, String>();

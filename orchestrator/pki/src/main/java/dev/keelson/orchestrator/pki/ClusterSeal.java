@@ -8,8 +8,8 @@ import java.util.Optional;
 import java.util.random.RandomGenerator;
 
 /**
- * Encrypts what only the servers of a cluster may read in its store, with the private key of the cluster's CA. During a
- * rotation, servers have two such keys.
+ * Encrypts stored data that only servers may read, with a key derived from the private key of the cluster's CA. During
+ * a rotation, servers have two such keys.
  *
  * @param boxes one for each CA key, the signing CA's first; empty if the CA's key is kept elsewhere
  */

@@ -66,7 +66,7 @@ final class Extensions {
     }
   }
 
-  /** OpenSSL and Java accept only the identifier that the CA states, and other tools compute it differently. */
+  /** Copies the CA's subject key identifier: OpenSSL and Java require it, and tools compute it differently. */
   static void addSigner(X509v3CertificateBuilder to, X509Certificate authority)
       throws IOException, NoSuchAlgorithmException {
     var stated = authority.getExtensionValue(Extension.subjectKeyIdentifier.getId());

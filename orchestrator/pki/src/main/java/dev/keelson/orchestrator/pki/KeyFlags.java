@@ -24,7 +24,6 @@ public record KeyFlags(
   public static final KeyFlags NONE =
       new KeyFlags(Optional.empty(), Optional.empty(), Optional.empty(), List.of(), Optional.empty());
 
-  /** Creates flags with generated front proxy keys. */
   public KeyFlags(Optional<Path> clientCaFile, Optional<Path> tlsCertFile, Optional<Path> tlsPrivateKeyFile,
       List<Path> tokenKeyFiles, Optional<Path> tokenSigningKeyFile) {
     this(clientCaFile, tlsCertFile, tlsPrivateKeyFile, tokenKeyFiles, tokenSigningKeyFile, FrontProxyFiles.NONE);

@@ -7,9 +7,9 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * How a rotation reaches nodes: a server names the keys in an annotation of each Node, and the agent repeats that value
- * in another one when it uses them. The annotation holds no CA, because more users may change a Node than may choose
- * the CAs that it trusts.
+ * How a rotation reaches nodes: a server names the keys in an annotation of each Node, and the agent copies that value
+ * to a second annotation once it uses those keys. The annotation holds no CA, because more users may change a Node than
+ * may choose the CAs that it trusts.
  */
 public enum NodeRotation {
   AUTHORITIES("keelson.dev/ca"),

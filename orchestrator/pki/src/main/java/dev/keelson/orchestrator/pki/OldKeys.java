@@ -15,7 +15,7 @@ import org.bouncycastle.crypto.util.SubjectPublicKeyInfoFactory;
 import org.bouncycastle.openssl.PEMKeyPair;
 import org.bouncycastle.openssl.PEMParser;
 
-/** Decodes keys in formats that the JDK does not support. */
+/** Decodes keys in formats that the JDK does not support: PKCS #1 and SEC 1. */
 final class OldKeys {
   private OldKeys() {}
 

@@ -139,7 +139,6 @@ public final class PkiDirectory {
         Stream.concat(callers.stream(), own.authorities().stream()).distinct().toList(), callers);
   }
 
-  /** Returns the front proxy's keys from this directory, generating them if needed. */
   private FrontProxy frontProxy() throws IOException {
     var own = readIssued(FrontProxy.NAME, FRONT_PROXY_AUTHORITY);
     if (own.isPresent() && isKeyElsewhere(FRONT_PROXY_AUTHORITY)) {
@@ -182,7 +181,9 @@ public final class PkiDirectory {
     }
   }
 
-  /** Returns empty for a damaged file. One in another directory is an error, as it may hold other credentials. */
+  /**
+   * Returns empty if the file is damaged, but throws if it is outside this directory: it may hold other credentials.
+   */
   private Optional<Kubeconfig> readKubeconfig(Path file) throws IOException {
     var text = TextFile.textIfExists(file);
     boolean isOwn = file.startsWith(directory) || text.isEmpty();
@@ -253,7 +254,7 @@ public final class PkiDirectory {
     return Files.exists(directory.resolve(file + ".crt")) && !Files.exists(directory.resolve(file + ".key"));
   }
 
-  /** Names that other servers put into the certificate stay in it. */
+  /** Reads or issues the serving certificate, keeping the names that other servers have added. */
   private Identity serving(Identity authority, ServingNames names) throws IOException {
     var there = readIssued(SERVING, AUTHORITY);
     if (there.isEmpty()) {

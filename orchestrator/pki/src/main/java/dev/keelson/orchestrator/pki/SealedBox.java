@@ -13,7 +13,7 @@ import javax.crypto.SecretKey;
 import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.HKDFParameterSpec;
 
-/** Authenticated encryption: AES-256-GCM, with a key that HKDF-SHA256 derives from a secret for one purpose. */
+/** Authenticated encryption: AES-256-GCM, with a key that HKDF-SHA256 derives from a secret. Thread-safe. */
 public final class SealedBox {
   private static final int KEY_BYTES = 32;
   private static final int NONCE_BYTES = 12;

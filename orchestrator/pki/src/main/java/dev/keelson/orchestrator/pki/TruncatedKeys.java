@@ -18,7 +18,7 @@ public final class TruncatedKeys {
 
   private TruncatedKeys() {}
 
-  /** Derives {@code sa.pub} again, and throws an error with the remedy for any other PEM file. */
+  /** Regenerates a truncated {@code sa.pub}, and throws an error with the remedy for any other truncated PEM file. */
   public static void repair(Path directory) throws IOException {
     try (var _ = SharedKeyFiles.lock(directory)) {
       for (var name : SharedKeyFiles.NAMES) {

@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 
-/** The names and times on which nodes and servers agree. Other times would need other annotations on the Lease. */
+/** The constants and pod rules of fencing. Nodes and servers must agree, so new times need new Lease annotations. */
 public final class Fencing {
   /** The condition by which a node claims a pod before it starts it. */
   public static final String CLAIMED = "keelson.dev/FencingEnforced";

@@ -12,7 +12,7 @@ public final class FencingLease {
 
   private FencingLease() {}
 
-  /** Adds the node's promise that no fenced pod outlives this renewal, whose {@code renewTime} must be set. */
+  /** Declares that the node stops its fenced pods when this renewal expires. Its {@code renewTime} must be set. */
   public static void promise(Lease renewal) {
     var annotations = renewal.editMetadata().editAnnotations();
     annotations.put(ENFORCED, renewal.spec().renewTimeText());

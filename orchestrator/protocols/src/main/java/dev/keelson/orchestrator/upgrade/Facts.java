@@ -21,7 +21,7 @@ public record Facts(String machine, Installed installed, String obstacle, boolea
     NONE,
     STAGING,
     STAGED,
-    /** Includes the wait for health, and the return after a failure. */
+    /** Includes the wait for health, and the rollback after a failure. */
     INSTALLING,
     DONE,
     FAILED

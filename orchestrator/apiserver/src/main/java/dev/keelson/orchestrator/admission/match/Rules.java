@@ -11,7 +11,7 @@ final class Rules {
 
   private Rules() {}
 
-  /** Whether any rule matches the write, taken as a write to the version {@code as}. */
+  /** Whether any rule matches the write, treated as a write to the given version of its resource. */
   static boolean any(List<NamedRuleWithOperations> rules, Review review, Resource as) {
     return rules.stream().anyMatch(rule -> matches(rule, review, as));
   }

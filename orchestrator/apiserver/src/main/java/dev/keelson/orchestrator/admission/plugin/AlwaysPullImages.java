@@ -22,7 +22,7 @@ final class AlwaysPullImages implements Mutator, Checker {
     policies(review).forEach(policy -> policy.setter().accept(PullPolicy.ALWAYS));
   }
 
-  /** A webhook may have changed the pull policies after {@link #mutate}. */
+  /** Checks again, because a webhook may have changed the pull policies after {@link #mutate}. */
   @Override
   public void check(Review review) {
     for (var policy : policies(review)) {

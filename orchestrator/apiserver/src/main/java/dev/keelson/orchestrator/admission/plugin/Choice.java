@@ -4,7 +4,6 @@ import java.util.Set;
 
 /** The values of {@code --enable-admission-plugins} and {@code --disable-admission-plugins}. */
 public record Choice(Set<String> enabled, Set<String> disabled) {
-  /** The default plugins only. */
   public static final Choice USUAL = new Choice(Set.of(), Set.of());
 
   public Choice {

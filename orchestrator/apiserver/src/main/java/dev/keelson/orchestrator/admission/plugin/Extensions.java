@@ -6,6 +6,5 @@ import dev.keelson.orchestrator.admission.Mutator;
 /** The plugins that users configure with objects: webhooks and policies. */
 public record Extensions(
     Mutator mutatingPolicies, Mutator mutatingWebhooks, Checker policies, Checker validatingWebhooks) {
-  /** No webhooks and no policies. */
   public static final Extensions NONE = new Extensions(_ -> { }, _ -> { }, _ -> { }, _ -> { });
 }

@@ -22,10 +22,7 @@ final class ServiceAccounts implements Mutator, Checker {
   private static final String MIRROR = "kubernetes.io/config.mirror";
   private static final String DEFAULT = "default";
 
-  /**
-   * A new namespace gets its default account a moment after its creation. Like Kubernetes, a request for a pod waits
-   * for that: the delay doubles each time, 1.3 s in total.
-   */
+  /** As in Kubernetes, a pod's creation waits up to 1.3 s for the default account of a new namespace. */
   private static final Wait FOR_ACCOUNT =
       Wait.forever().backingOff(new Backoff(Duration.ofMillis(10), Duration.ofSeconds(1)));
 

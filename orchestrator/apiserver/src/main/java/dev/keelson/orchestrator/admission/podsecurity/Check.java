@@ -12,7 +12,6 @@ interface Check {
     return pod -> pod.isForWindows() ? Finding.NOTHING : find(pod);
   }
 
-  /** Skips the check for pods with their own user namespace. */
   default Check exceptWithOwnUsers() {
     return pod -> pod.hasOwnUsers() ? Finding.NOTHING : find(pod);
   }

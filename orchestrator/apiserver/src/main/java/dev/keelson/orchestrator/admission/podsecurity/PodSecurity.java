@@ -17,10 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/**
- * Rejects pods that violate the namespace's enforced level, and warns of pods and templates that violate its warning
- * level.
- */
+/** Rejects pods that violate the namespace's enforce level. Warns of pods and templates that violate its warn level. */
 public final class PodSecurity implements Checker {
   /** The subresources that cannot change a pod's privileges. */
   private static final Set<String> IGNORED_SUBRESOURCES =

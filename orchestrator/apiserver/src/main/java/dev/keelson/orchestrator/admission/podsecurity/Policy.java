@@ -17,8 +17,7 @@ record Policy(Standard enforce, Standard audit, Standard warn, List<FieldError> 
   static Policy of(Namespace namespace) {
     var labels = namespace.metadata().labels();
     var errors = new ArrayList<FieldError>();
-    // As in Kubernetes, an invalid level counts as the strictest one for enforcement, and as privileged for warnings
-    // and audit.
+    // As in Kubernetes, an invalid level means restricted for enforce, and privileged for audit and warn.
     var enforce = read(labels, "enforce", Level.RESTRICTED, errors);
     var audit = read(labels, "audit", Level.PRIVILEGED, errors);
     var warn = read(labels, "warn", Level.PRIVILEGED, errors);

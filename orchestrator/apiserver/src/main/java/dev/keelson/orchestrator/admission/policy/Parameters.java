@@ -16,7 +16,7 @@ record Parameters(Lookup lookup) {
   /**
    * The result of the search.
    *
-   * @param found the parameter objects, with each of which the policy is evaluated; an empty element stands for null
+   * @param found the parameter objects; the policy is evaluated once for each, and an empty element means null
    * @param error why the binding cannot be evaluated; the policy's failurePolicy decides what follows
    */
   record Found(List<Optional<ObjectNode>> found, Optional<String> error) {}

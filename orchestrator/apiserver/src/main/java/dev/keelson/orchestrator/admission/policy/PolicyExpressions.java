@@ -29,11 +29,7 @@ public final class PolicyExpressions {
 
   private PolicyExpressions() {}
 
-  /**
-   * Validates the expressions of a ValidatingAdmissionPolicy.
-   *
-   * @param old absent if the policy is new; an unchanged spec is not validated again
-   */
+  /** Validates a policy's expressions, unless its spec is unchanged. {@code old} is absent for a new policy. */
   public static List<FieldError> errors(
       ValidatingAdmissionPolicy policy, ValidatingAdmissionPolicy old, Release release) {
     var expressions = new PolicyExpressions();
@@ -67,7 +63,7 @@ public final class PolicyExpressions {
     }
   }
 
-  /** Earlier versions of Keelson stored these unchecked, so a stored one stays valid. */
+  /** Checks only new value expressions, because earlier versions of Keelson stored them unchecked. */
   private void auditValues(List<AuditAnnotation> annotations, Language language, List<String> stored) {
     for (int i = 0; i < annotations.size(); i++) {
       var path = "spec.auditAnnotations[" + i + "].valueExpression";

@@ -133,7 +133,7 @@ public final class ResourceQuotas implements Checker {
         entry.getValue().amount().signum() > 0));
   }
 
-  /** A size that the node found infeasible is not counted, but that condition is about the previous resize. */
+  /** Drops an Infeasible condition of the previous resize, which would exclude the new size from the usage. */
   private static ApiObject asRequested(Review review, ApiObject object) {
     if (!review.subject().is(Pod.TYPE, "resize") || !Resizing.isInfeasible(Pod.of(object.json()))) {
       return object;

@@ -5,7 +5,7 @@ import dev.keelson.orchestrator.admission.Review;
 import dev.keelson.orchestrator.admission.match.ConvertedReview;
 import dev.keelson.orchestrator.webhook.Caller;
 
-/** Calls the validating webhooks. */
+/** Calls the validating webhooks one after another, on the request's thread. */
 public final class ValidatingWebhooks implements Checker {
   private final Webhooks webhooks;
   private final Caller caller;

@@ -33,11 +33,7 @@ public final class FieldSet {
     this.entries = entries;
   }
 
-  /**
-   * Creates a set.
-   *
-   * @param entries in any order, none empty, each element once; the list is changed and must not be used any more
-   */
+  /** Takes ownership of the list, whose entries must be non-empty and have distinct elements, in any order. */
   public static FieldSet of(List<Entry> entries) {
     if (entries.isEmpty()) {
       return EMPTY;

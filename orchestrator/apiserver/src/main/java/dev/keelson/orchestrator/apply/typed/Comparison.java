@@ -61,7 +61,7 @@ public final class Comparison {
     }
   }
 
-  /** Does not descend, because each level would then compare the levels below it again. */
+  /** A shallow check: a deep one would compare each subtree again at every level. */
   private static boolean isPlainlyEqual(JsonNode old, JsonNode now) {
     return Trees.isShared(old, now) || (old.isValueNode() && old.equals(now));
   }

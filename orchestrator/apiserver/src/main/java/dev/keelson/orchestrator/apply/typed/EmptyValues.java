@@ -14,11 +14,7 @@ import dev.keelson.orchestrator.value.Trees;
 public final class EmptyValues {
   private EmptyValues() {}
 
-  /**
-   * Changes none of its arguments.
-   *
-   * @param merged the object before the removal
-   */
+  /** Changes none of its arguments. {@code merged} is the object before the removal. */
   public static ObjectNode restored(ObjectNode pruned, ObjectNode merged, ObjectNode desired, StructShape shape) {
     // In a built-in kind, an empty member of a union, such as rollingUpdate, would conflict with its replacement.
     var kept = shape.isCustom() ? (ObjectNode) emptied(pruned, merged, FieldType.of(shape)) : pruned;

@@ -51,11 +51,7 @@ public final class Estimator {
     this.root = root;
   }
 
-  /**
-   * Estimates the maximum cost of an expression.
-   *
-   * @param root the type of the validated value, which is assumed for all variables
-   */
+  /** Estimates the maximum cost. {@code root}, the type of the validated value, is assumed for all variables. */
   public static long most(CelAbstractSyntaxTree ast, Declared root) {
     return new Estimator(ast, root).cost(ast.getExpr()).most();
   }
@@ -194,7 +190,7 @@ public final class Estimator {
         Optional.of(expr).filter(each -> each.getKind() == CelExpr.ExprKind.Kind.CONSTANT).map(CelExpr::constant));
   }
 
-  /** Macros collect their results in a variable without a declaration. */
+  /** Returns the field path; empty for a macro's accumulator, which has no declaration. */
   private List<String> known(CelExpr expr) {
     var path = pathOf(expr);
     return path.isEmpty() || ACCUMULATORS.contains(path.getFirst()) ? List.of() : path;
@@ -205,7 +201,6 @@ public final class Estimator {
         .orElseGet(() -> SCALARS.contains(kind(expr)) ? Range.ONE : Range.UNKNOWN);
   }
 
-  /** Returns the size of a literal. */
   private static Optional<Range> written(CelExpr expr) {
     return switch (expr.getKind()) {
       case CONSTANT -> Optional.of(Range.exactly(length(expr.constant())));

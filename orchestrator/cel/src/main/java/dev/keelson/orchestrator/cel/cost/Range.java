@@ -26,7 +26,6 @@ record Range(long least, long most) {
     return new Range((long) Math.ceil(least * factor), (long) Math.ceil(most * factor));
   }
 
-  /** Returns the smallest range that covers both. */
   Range or(Range other) {
     return new Range(Math.min(least, other.least), Math.max(most, other.most));
   }

@@ -57,11 +57,7 @@ public record Declared(
     return new Declared(MapType.create(SimpleType.STRING, item.type()), most, 2, Map.of(), Optional.of(item));
   }
 
-  /**
-   * Returns an object type.
-   *
-   * @param name must be unique among the object types of an expression
-   */
+  /** Returns an object type, whose name must be unique among the object types of an expression. */
   public static Declared object(String name, Map<String, Declared> fields, long least) {
     ImmutableMap<String, CelType> types = fields.entrySet().stream()
         .collect(ImmutableMap.toImmutableMap(Map.Entry::getKey, field -> field.getValue().type()));
@@ -73,7 +69,7 @@ public record Declared(
     return simple(OptionalType.create(type), 0, 1);
   }
 
-  /** Passes the type and all object types in it to {@code taker}, by name. */
+  /** Visits this type, if it is an object type, and all nested object types, by name. */
   public void objects(BiConsumer<String, CelType> taker) {
     if (type instanceof StructType) {
       taker.accept(type.name(), type);

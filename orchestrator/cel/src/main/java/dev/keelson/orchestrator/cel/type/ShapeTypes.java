@@ -14,11 +14,7 @@ import java.util.Map;
 public final class ShapeTypes {
   private final Map<StructShape, Declared> known = new HashMap<>();
 
-  /**
-   * Returns the type for a shape.
-   *
-   * @param name the name of an object type, and the prefix for nested types
-   */
+  /** Converts a shape. {@code name} is the name of an object type, and the prefix for nested types. */
   public Declared of(String name, Shape shape) {
     return switch (shape) {
       case StructShape struct -> struct(name, struct);

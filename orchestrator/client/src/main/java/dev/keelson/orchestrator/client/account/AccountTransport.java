@@ -53,7 +53,9 @@ public final class AccountTransport implements Transport, AutoCloseable {
   /** @param closing closes the connections that only this token uses */
   private record Credentials(Transport servers, Runnable closing, Instant renewal, Instant end) {}
 
-  /** @param own the program's own access, which gets the tokens */
+  /**
+   * @param own a transport with the program's own credentials, which requests the tokens
+   */
   public AccountTransport(List<Path> kubeconfigs, Transport own, Account account, InstantSource clock) {
     this(kubeconfigs, new LearnedServers(), own, account, clock);
   }
@@ -138,7 +140,7 @@ public final class AccountTransport implements Transport, AutoCloseable {
       if (known != null && now.isBefore(known.end())) {
         return known.servers();
       }
-      // A busy server says nothing about the account.
+      // An unreachable or overloaded server is no reason to fall back.
       if (!(failed instanceof Refusal refusal) || refusal.code() >= 500
           || refusal.reason() == Reason.TOO_MANY_REQUESTS) {
         throw failed;

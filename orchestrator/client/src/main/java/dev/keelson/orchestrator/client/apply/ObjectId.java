@@ -20,7 +20,7 @@ public record ObjectId(String group, String kind, String namespace, String name)
     return new ObjectId(group.equals("extensions") ? successor(kind) : group, kind, object.namespace(), object.name());
   }
 
-  /** The group {@code extensions} has other names for the same objects, so a move from it must not prune them. */
+  /** Maps the group {@code extensions} to its successor, so that changing a manifest's apiVersion prunes nothing. */
   private static String successor(String kind) {
     return switch (kind) {
       case "Ingress", "NetworkPolicy" -> "networking.k8s.io";

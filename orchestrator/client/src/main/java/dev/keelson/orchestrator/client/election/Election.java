@@ -49,7 +49,7 @@ public final class Election implements AutoCloseable {
   private ElectionTimes granted; // the times with which the lease was written last
   private long pausedUntilNanos = SystemTime.CLOCK.monotonicNanos(); // no change of the lease ends this pause
   private boolean isWatching;
-  private boolean isStoreFull; // a write of this round was refused for that reason
+  private boolean isStoreFull; // a full store has refused a write in this round
   private boolean leadsUnwritten;
   private Duration standbyPause = Duration.ZERO;
   private Optional<AutoCloseable> leading = Optional.empty();
@@ -164,7 +164,7 @@ public final class Election implements AutoCloseable {
     return held ? granted.renewal() : standbyPause;
   }
 
-  /** A leader knows the stored record as long as no other client writes it, so it need not read it first. */
+  /** Renews without reading first, from the lease last written. Fails if another client has written it since. */
   private boolean renew() {
     var known = own;
     own = Optional.empty();
@@ -176,7 +176,7 @@ public final class Election implements AutoCloseable {
     }
   }
 
-  /** The read is linearizable, so it also proves that this server is in contact with a majority. */
+  /** Whether to lead although the store is full. The linearizable read also proves contact with a majority. */
   private boolean mayLeadUnwritten() {
     try {
       var lease = client.find(Lease.TYPE, key).orElseGet(Lease::empty);
@@ -229,7 +229,7 @@ public final class Election implements AutoCloseable {
     return acquired;
   }
 
-  /** While renewals arrive through the watch, a standby need not poll. */
+  /** Returns the pause until the holder's renewal is overdue, or the retry period while there is no watch. */
   private Duration untilOverdue(Lease lease) {
     var patience = Collections.min(List.of(terms.renewal().plus(terms.retry()), leaseTime(lease)));
     var left = Duration.between(clock.instant(), seen.plus(patience));

@@ -4,8 +4,8 @@ import dev.keelson.orchestrator.client.ApiClient;
 
 /**
  * A fencing token in the store. A leader's writes are committed only while the token is the one that it has claimed, so
- * a former leader can change nothing, whatever it believes. Used by the election's thread; calls may block, and throw
- * as those of {@link ApiClient}.
+ * a former leader can change nothing. Used by the election's thread; calls may block, and throw as those of
+ * {@link ApiClient}.
  */
 public interface Fence {
   long read();

@@ -57,8 +57,8 @@ public final class Takeover {
   }
 
   /**
-   * Each renewal is a disk write. A cluster's only server renews less often: no candidate can work while it is down,
-   * and after a restart it takes its Leases back at once.
+   * Lengthens the times on a cluster's only server, to save disk writes. That is safe: no candidate can work while it
+   * is down, and after a restart it takes its Leases back at once.
    */
   ElectionTimes times(ElectionTimes usual) {
     return fence.isEmpty() || servers.filter(Servers::isAlone).isEmpty() ? usual : new ElectionTimes(

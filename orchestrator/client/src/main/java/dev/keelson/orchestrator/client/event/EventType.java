@@ -1,6 +1,6 @@
 package dev.keelson.orchestrator.client.event;
 
-/** Normal or Warning. */
+/** The {@code type} of an Event. */
 public enum EventType {
   NORMAL("Normal"),
   WARNING("Warning");

@@ -20,8 +20,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs a pass whenever the catalog changes. At rest, it only holds a watch. Unlike an informer, it is quiet when it is
- * denied access, as nodes are by servers without shared files.
+ * Runs a pass whenever the catalog changes. Unlike an informer, it logs no warning when access is denied, because
+ * servers without shared files deny it to nodes.
  *
  * <p>The worker "file catalog" watches, and posts each catalog to the worker "shared files", which runs the passes.
  */

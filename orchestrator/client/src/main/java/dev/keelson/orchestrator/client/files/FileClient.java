@@ -15,15 +15,15 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/** Transfers shared files in pieces. Each is an ordinary API request, with the usual limits of time and memory. */
+/** Transfers shared files in chunks. Each is an ordinary API request, with the usual limits of time and memory. */
 public record FileClient(Transport transport) {
   /** The path prefix, to which the file's checksum is appended. */
   public static final String PATH = "/keelson/v1/files/";
   public static final String CONTENT_TYPE = "application/octet-stream";
-  /** The status for an uploaded piece if the server already has the file. */
+  /** The status for an uploaded chunk if the server already has the file. */
   public static final int ALREADY_STORED = 200;
 
-  /** The piece size, which is below the API server's limit for a request body. */
+  /** Below the API server's limit for a request body. */
   private static final int UPLOAD_PIECE_BYTES = 2 << 20;
   private static final Backoff POLLING = new Backoff(Duration.ofMillis(20), Duration.ofSeconds(1));
 

@@ -8,8 +8,8 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 
 /**
- * A shared file that arrives in pieces. They collect in a hidden draft, which survives a restart and becomes the target
- * only after its checksum is verified. Pieces are written by position, so repeating one is harmless.
+ * A shared file that arrives in chunks. They collect in a hidden file, which survives a restart and becomes the target
+ * only after its checksum is verified. Chunks are written by position, so repeating one is harmless.
  */
 public record PartialFile(SharedFile file, Path target) {
   private static final long SYNC_BYTES = 8 << 20;
@@ -35,7 +35,7 @@ public record PartialFile(SharedFile file, Path target) {
     }
     var directory = Files.createDirectories(target.toAbsolutePath().resolveSibling(""));
     try {
-      // Checked for each piece, because other processes write to the disk too.
+      // Checked for each chunk, because other processes write to the disk too.
       DiskReserve.require(directory, file.size() - received());
       if (Files.notExists(draft())) {
         Files.createFile(draft(), PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));

@@ -105,7 +105,7 @@ public final class HttpsTransport implements Transport, AutoCloseable {
     responded = false;
   }
 
-  /** Any response counts, whatever its status. */
+  /** Whether the server responds at all, with any status. */
   private boolean isAlive() throws InterruptedException {
     var trial = HttpRequest.newBuilder(address.uri("/version")).timeout(connectMax).build();
     try {

@@ -50,7 +50,7 @@ public final class ServerRing implements Transport, AutoCloseable {
   /** Periods without a response after which a connection that only has watches is checked. */
   private static final int QUIET_PERIODS_MAX = 3;
 
-  /** The time that a server gets if there is other evidence against it, or against the connection. */
+  /** The probe timeout when something else suggests that the server or the connection has failed. */
   private static final Duration SUSPECT_PATIENCE = Duration.ofMillis(200);
 
   private final List<Kubeconfig> given;
@@ -183,7 +183,7 @@ public final class ServerRing implements Transport, AutoCloseable {
     }
   }
 
-  /** A check that is under way does not count, because it began before whatever caused the suspicion. */
+  /** Starts a new check, because a running one may have begun before the suspected failure. */
   private void checkAfresh() {
     checking.lock();
     try {

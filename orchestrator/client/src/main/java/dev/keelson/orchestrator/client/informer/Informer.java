@@ -49,7 +49,9 @@ public final class Informer implements AutoCloseable {
   /** The delay after a broken watch. It is short, so that a dead server's endpoints are dropped soon. */
   private static final Duration RECONNECT_PAUSE = Duration.ofMillis(300);
 
-  /** Longer lists get the usual pause, because all nodes of a large cluster would request them at once. */
+  /**
+   * Larger caches reconnect with the normal backoff, because all nodes of a large cluster would request them at once.
+   */
   private static final int RECONNECT_OBJECTS_MAX = 500;
 
   private final ApiClient client;

@@ -18,11 +18,7 @@ public final class InformerPool {
   private final Map<ResourceType, Informer> byType = new HashMap<>();
   private final Set<PooledInformers> users = new HashSet<>();
 
-  /**
-   * Creates a pool whose informers start on first use.
-   *
-   * @param client needs permission to list and watch every requested resource
-   */
+  /** Informers start on first use. The client needs permission to list and watch every requested resource. */
   public InformerPool(ApiClient client, SplittableGenerator random) {
     this.client = client;
     this.random = random;

@@ -14,11 +14,6 @@ public interface Listener {
     return (before, after) -> listener.changed(before.map(view), after.map(view));
   }
 
-  /**
-   * An object has changed.
-   *
-   * @param before empty when it is new to this client
-   * @param after empty when it is gone
-   */
+  /** {@code before} is empty for an object that is new to this client, and {@code after} for a deleted one. */
   void changed(Optional<ObjectNode> before, Optional<ObjectNode> after);
 }

@@ -6,11 +6,6 @@ import java.util.Optional;
 /** A {@link Listener} for objects of one kind. */
 @FunctionalInterface
 public interface ObjectListener<T extends ApiObject> {
-  /**
-   * An object has changed.
-   *
-   * @param before empty when it is new to this client
-   * @param after empty when it is gone
-   */
+  /** {@code before} is empty for an object that is new to this client, and {@code after} for a deleted one. */
   void changed(Optional<T> before, Optional<T> after);
 }

@@ -9,7 +9,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
-/** An {@link Informer} for objects of one kind. */
+/** An {@link Informer} for objects of one kind. Thread-safe. */
 public final class TypedInformer<T extends ApiObject> implements AutoCloseable {
   private final Informer informer;
   private final Lister<T> lister;

@@ -108,7 +108,7 @@ public final class ClusterDiscovery {
         .orElseThrow();
   }
 
-  /** Returns nothing if another attempt may succeed, and there is time for one. */
+  /** Returns empty if another attempt may succeed, and there is time for one. */
   private Optional<DiscoveredCluster> tryEachServer() throws InterruptedException {
     var failures = new ArrayList<Failure>();
     for (var server : ticket.servers()) {
@@ -236,7 +236,7 @@ public final class ClusterDiscovery {
     }
   }
 
-  /** Tries the token over verified TLS. The signature outlives an expired token, and proves no certificate. */
+  /** Tries the token over verified TLS. The signature shows neither expiry nor an invalid server certificate. */
   private void checkToken(DiscoveredCluster cluster, ServerAddress address) throws Failure, InterruptedException {
     var server = cluster.server();
     var request = HttpRequest.newBuilder(address.uri("/version"))

@@ -16,11 +16,7 @@ public record JoinTicket(JoinToken token, List<String> servers) {
     servers = List.copyOf(servers);
   }
 
-  /**
-   * Parses a ticket.
-   *
-   * @throws IllegalArgumentException that says what is wrong, without the secret
-   */
+  /** Parses a ticket, or throws an {@link IllegalArgumentException} whose message omits the secret. */
   public static JoinTicket parse(String text) {
     if (text.matches("(?s)\\s*[\"'\\p{Pi}].*")) {
       throw new IllegalArgumentException("the token is malformed: remove the quotes around it, and " + FORM);

@@ -47,12 +47,7 @@ public final class JoinTokens {
   private final List<X509Certificate> authorities;
   private final InstantSource clock;
 
-  /**
-   * Creates an instance for one cluster.
-   *
-   * @param server the URL that {@code cluster-info} names
-   * @param authorities the CAs of the API servers
-   */
+  /** {@code server} and {@code authorities} are the URL and the CAs that {@code cluster-info} publishes. */
   public JoinTokens(ApiClient client, String server, List<X509Certificate> authorities, InstantSource clock) {
     this.client = client;
     this.server = server;
@@ -148,7 +143,6 @@ public final class JoinTokens {
     return secret;
   }
 
-  /** Publishes the information for joining machines. */
   private void publishClusterInfo() throws IOException {
     var role = "keelson:cluster-info";
     ensure(Role.TYPE, INFO.namespace(),

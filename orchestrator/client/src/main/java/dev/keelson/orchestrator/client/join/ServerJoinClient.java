@@ -32,7 +32,6 @@ public final class ServerJoinClient {
     }
   }
 
-  /** Returns the message that says that a token is not a server token. */
   public static String nodeTokenMessage(String id) {
     return "the token " + id + " is a node token and cannot add a server: run \"keelson token --as=server\" on a"
         + " server for the server token";

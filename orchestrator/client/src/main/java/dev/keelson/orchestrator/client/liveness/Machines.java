@@ -20,7 +20,7 @@ public final class Machines {
   /** The type of the condition with which an agent reports that a part of its node hangs or fails. */
   public static final String SELF_TEST_FAILED = "SelfTestFailed";
 
-  /** An agent sets it to its kubelet version, so it stops counting when an older agent or a kubelet takes over. */
+  /** An agent sets it to its kubelet version, so it becomes invalid when an older agent or a kubelet takes over. */
   public static final String ANNOTATION = "keelson.dev/failover-agent";
 
   /** {@code GET /reachability/NODE} makes an agent probe that node. */

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 /** What agents report, in the annotations of their nodes, about the pod network between them. */
 public final class PeerReports {
   /**
-   * An agent that accepts probes sets it to its node's {@link #mark}. So it stops counting when an older agent or a
+   * An agent that accepts probes sets it to its node's {@link #mark}. So it is invalid after an older agent or a
    * kubelet takes over, and while a machine that has booted still sets up its network.
    */
   public static final String LISTENING = "keelson.dev/pod-network-probe";
@@ -88,9 +88,10 @@ public final class PeerReports {
   }
 
   /**
-   * The Ready nodes whose pods the others cannot reach. An observer is sound if it reaches at least half of its own
-   * neighbours. A node is isolated if more than half of its observers are sound and name it, or if all name it and one
-   * is sound. Each rule applies only while it concerns less than half of the cluster, unlike after an even split.
+   * The Ready nodes whose pods the others cannot reach. An observer is healthy if it reaches at least half of its own
+   * neighbours. A node is isolated if more than half of its observers are healthy and report it, or if all report it
+   * and one is healthy. Each rule applies only while it concerns less than half of the cluster, unlike after an even
+   * split.
    */
   public static SortedSet<String> isolated(Collection<Node> nodes) {
     long size = nodes.stream().filter(PeerReports::counts).count();

@@ -2,7 +2,7 @@ package dev.keelson.orchestrator.client.queue;
 
 import java.time.Duration;
 
-/** Is notified of what happens to keys, while the queue's lock is held, so it must return immediately. */
+/** Observes a work queue. It is called under the queue's lock, so it must return immediately. */
 public interface QueueObserver {
   QueueObserver NONE = new QueueObserver() {
     @Override

@@ -32,12 +32,7 @@ public final class ClientAuthentication {
   private final ApiClient client;
   private final AnswerCache<String, Optional<User>> tokens;
 
-  /**
-   * Creates the authenticator of one server.
-   *
-   * @param certificates supplies the current verifier of client certificates
-   * @param client needs permission to create TokenReviews
-   */
+  /** {@code certificates} supplies the current verifier. The client needs permission to create TokenReviews. */
   public ClientAuthentication(Supplier<ClientCertificates> certificates, ApiClient client, InstantSource clock) {
     this.certificates = certificates;
     this.client = client;

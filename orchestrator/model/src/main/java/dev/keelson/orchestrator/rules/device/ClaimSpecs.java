@@ -68,7 +68,6 @@ final class ClaimSpecs {
     }
   }
 
-  /** Checks the fields that an exact request and an alternative have in common. */
   private static void demand(ExactDeviceRequestField demand) {
     Values.required(demand.deviceClassName(), Values::subdomain);
     selectors(demand.selectors());

@@ -50,7 +50,7 @@ final class Devices {
     bindingConditions(device.bindingConditions(), device.bindingFailureConditions());
   }
 
-  /** Errors leave out the middle of a key that is too long to be valid. */
+  /** Returns the path to show in errors, which omits the middle of an overlong key. */
   private static FieldValue place(FieldValue map, String key) {
     if (key.length() <= KEY_LENGTH_MAX) {
       return map.key(key);

@@ -53,7 +53,7 @@ public final class AddressFields {
     });
   }
 
-  /** Spaces around a value are kept: only the source ranges of Services allow them. */
+  /** Returns the CIDR fields. Ignores spaces around a value, which Services allow in their source ranges. */
   public static List<FieldValue> networks(String kind, FieldValue object) {
     Stream<FieldValue> fields = switch (kind) {
       case "Service" -> ServiceField.of(object).spec().loadBalancerSourceRanges().stream();

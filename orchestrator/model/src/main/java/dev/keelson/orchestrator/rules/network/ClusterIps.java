@@ -43,7 +43,7 @@ final class ClusterIps {
     for (int i = 0; i < list.size(); i++) {
       var address = list.get(i);
       if (repeatsNone.test(i)) {
-        continue; // refused as a whole; Kubernetes does not check the syntax of a value that the old Service has
+        continue; // the list is refused anyway; Kubernetes skips the syntax check of a stored value
       }
       if (!address.is("None") || i > 0) {
         Addresses.ip(address);

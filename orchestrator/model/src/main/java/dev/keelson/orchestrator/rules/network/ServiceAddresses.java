@@ -72,7 +72,7 @@ final class ServiceAddresses {
     }
   }
 
-  /** Since 1.33, a range of the second family may be added. */
+  /** The CIDRs are immutable, but since 1.33 one of the other IP family may be added. */
   static void changed(ServiceCIDRField object, ServiceCIDRField old) {
     var cidrs = object.spec().cidrs();
     var before = old.spec().cidrs();

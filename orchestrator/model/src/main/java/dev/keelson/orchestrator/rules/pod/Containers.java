@@ -70,7 +70,7 @@ final class Containers {
       if (!name.blank() && !names.add(name.text())) {
         name.duplicate();
       }
-      // They run one after the other. Kubernetes reports a conflict in any of them for the first.
+      // Init containers run in turn, so each is checked alone. Kubernetes reports errors at index 0.
       Ports.hostPorts(container.shownAs(spec.initContainers().at(0)), new HashSet<>());
       if (container.restartPolicy().is("Always")) {
         Handlers.serving(container, spec.terminationGracePeriodSeconds());

@@ -66,10 +66,7 @@ final class Environment {
     }
   }
 
-  /**
-   * Checks a reference to a field of the pod; entries of maps are selected by their key: {@code
-   * metadata.labels['app']}.
-   */
+  /** Checks a reference to a pod field, such as {@code metadata.name} or {@code metadata.labels['app']}. */
   static void field(ObjectFieldSelectorField reference, Set<String> fields) {
     var path = reference.fieldPath();
     if (reference.apiVersion().blank()) {

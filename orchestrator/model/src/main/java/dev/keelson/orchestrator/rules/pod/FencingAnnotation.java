@@ -18,7 +18,7 @@ final class FencingAnnotation {
     }
   }
 
-  /** A node that is cut off would miss the change, and the servers would rely on it to stop the pod. */
+  /** Forbids a change once the pod is bound: a partitioned node would miss it and not stop the pod as expected. */
   static void changed(PodField pod, PodField old) {
     var after = pod.metadata().annotations().key(FencingRequest.ANNOTATION);
     var before = old.metadata().annotations().key(FencingRequest.ANNOTATION);

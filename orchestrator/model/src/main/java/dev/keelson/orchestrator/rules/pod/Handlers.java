@@ -20,7 +20,6 @@ final class Handlers {
 
   private Handlers() {}
 
-  /** Checks the hooks and probes of an app container or a sidecar. */
   static void serving(ContainerField container, FieldValue gracePeriodSeconds) {
     for (var hook : List.of(container.lifecycle().postStart(), container.lifecycle().preStop())) {
       if (hook.present()) {

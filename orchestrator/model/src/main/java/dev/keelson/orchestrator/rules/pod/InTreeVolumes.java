@@ -98,7 +98,7 @@ public final class InTreeVolumes {
     }
   }
 
-  /** A volume with its own initiator gets an interface that is named after the volume and the portal. */
+  /** Checks the length of the interface name, {@code volume:portal}, of a volume with its own initiator. */
   public static void iscsiInterface(ISCSIVolumeSourceField source, String volumeName, FieldValue reported) {
     if (!source.legacyRules() && source.initiatorName().present()
         && (volumeName + ":" + source.targetPortal().text()).length() > INTERFACE_LENGTH_MAX) {

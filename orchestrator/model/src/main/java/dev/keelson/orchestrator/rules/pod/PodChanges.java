@@ -201,7 +201,7 @@ public final class PodChanges {
     }
   }
 
-  /** Unlike a setter, this keeps the difference between an empty value and an absent one. */
+  /** Restores a field's old value. Unlike a setter, it keeps empty and absent values distinct. */
   private static void restore(View struct, FieldValue old) {
     if (struct.isPresent() && old.node().isMissingNode()) {
       struct.tree().remove(old.fieldName());
@@ -210,7 +210,7 @@ public final class PodChanges {
     }
   }
 
-  /** A node runs a static pod from its file, and would never start a container that is added to the mirror pod. */
+  /** Rejects mirror pods: the node runs a static pod from its file, and would never start the new container. */
   public static void ephemeralPossible(PodField stored) {
     if (!stored.legacyRules() && stored.metadata().annotations().key(Pods.MIRROR).present()) {
       stored.key("").forbidden("static pods do not support ephemeral containers");

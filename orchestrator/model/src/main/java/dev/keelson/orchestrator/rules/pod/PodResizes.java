@@ -25,7 +25,6 @@ public final class PodResizes {
 
   private PodResizes() {}
 
-  /** Reports a pod that cannot be resized at all. */
   public static void possible(PodField pod, PodField old) {
     if (pod.enabled(Feature.IN_PLACE_POD_VERTICAL_SCALING)) {
       unresizable(pod, old).ifPresent(pod.key("")::forbidden);
@@ -55,7 +54,7 @@ public final class PodResizes {
     }
   }
 
-  /** In 1.32 any change of resources is stored, and nothing acts on it. */
+  /** Allows any change of resources: in 1.32 it is stored, and nothing acts on it. */
   private static void onlyResources(PodSpecField spec, PodSpecField before) {
     var munged = spec.view().copy();
     PodChanges.restoreInContainers(munged, before, ContainerField::resources);

@@ -53,7 +53,7 @@ final class PodStatuses {
     }
   }
 
-  /** Types that are stored already stay valid. */
+  /** Checks the conditions, but not the syntax of a type that the old status has. */
   private static void conditions(ListField<PodConditionField> conditions, ListField<PodConditionField> old) {
     var stored = new HashSet<String>();
     old.forEach(condition -> stored.add(condition.type().text()));

@@ -26,7 +26,7 @@ public final class VolumeClaims {
     spec(claim.spec(), !claim.legacyRules());
   }
 
-  /** Validates the API groups of the data sources only if {@code checksGroups} is set. */
+  /** Checks the API groups of the data sources only if {@code checksGroups} is set. */
   public static void spec(PersistentVolumeClaimSpecField spec, boolean checksGroups) {
     if (spec.accessModes().blank()) {
       spec.accessModes().required("at least 1 access mode is required");

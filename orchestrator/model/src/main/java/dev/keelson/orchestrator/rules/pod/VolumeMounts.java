@@ -56,7 +56,7 @@ final class VolumeMounts {
     }
   }
 
-  /** As in Kubernetes, the last path of a volume counts. A conflict with another is reported from the other side. */
+  /** Keeps each volume's last path, as Kubernetes does. The other list's check finds conflicts with earlier ones. */
   private static <F extends FieldValue> Map<String, String> pathsByVolume(
       ListField<F> items, Function<F, FieldValue> name, Function<F, FieldValue> path) {
     var paths = new HashMap<String, String>();

@@ -74,7 +74,7 @@ final class Volumes {
     return new VolumeNames(names, blocks, images, emptyDirs);
   }
 
-  /** The claim of an ephemeral volume is named after the pod and the volume. */
+  /** Checks the claim names of ephemeral volumes, which are {@code pod-volume}. */
   static void claimNames(ListField<VolumeField> volumes, String pod) {
     if (volumes.legacyRules() || pod.isEmpty()) {
       return;

@@ -161,7 +161,7 @@ final class StorageClasses {
     }
   }
 
-  /** A driver is registered and removed as a whole. */
+  /** Allows adding and removing drivers, but not changing them. */
   static void nodeChanged(CSINodeField node, CSINodeField old) {
     if (node.legacyRules()) {
       return;

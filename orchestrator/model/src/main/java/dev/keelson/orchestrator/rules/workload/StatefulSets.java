@@ -54,7 +54,7 @@ final class StatefulSets {
     } else if (spec.release().atLeast(Release.V1_34)) {
       PodSpecs.template(withClaims(spec));
     } else {
-      // What only a pod's own validation refuses is left to the pods, as in Kubernetes up to 1.33.
+      // As in Kubernetes up to 1.33, the pod spec is validated only when a pod is created.
       Metadata.template(spec.template());
     }
     Templates.restartsAlways(spec.template(), "StatefulSet");

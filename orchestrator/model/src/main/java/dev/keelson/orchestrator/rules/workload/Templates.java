@@ -16,7 +16,7 @@ final class Templates {
   /** @param kind as in "empty selector is invalid for deployment" */
   static void selector(LabelSelectorField selector, String kind) {
     if (!selector.present()) {
-      if (!kind.equals("daemonset")) { // for a DaemonSet, only matched() reports it
+      if (!kind.equals("daemonset")) { // for a DaemonSet, it is reported only as a mismatch
         selector.required("");
       }
       return;
@@ -54,7 +54,6 @@ final class Templates {
     }
   }
 
-  /** Checks the template of long-running pods. */
   static void serving(PodTemplateSpecField template, String kind) {
     PodSpecs.template(template);
     restartsAlways(template, kind);

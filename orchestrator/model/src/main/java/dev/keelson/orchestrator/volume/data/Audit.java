@@ -7,9 +7,9 @@ import java.util.stream.Stream;
  * What the last check found in one repository of a volume.
  *
  * @param lost the catalogued snapshots that were missing or damaged; a later check may find them again
- * @param problem what {@code keelson status} reports, until its next snapshot or its next check without a finding
+ * @param problem what {@code keelson status} reports, until the volume's next snapshot or clean check
  * @param reread see {@link Verdict#reread}
- * @param round how many scheduled checks there have been, which determines the part of the data that the next reads
+ * @param round how many scheduled checks there have been, which selects the part of the data to read next
  * @param unchecked why the last check had no result; empty if it had one
  * @param awaitsUpgrade whether that is only because an agent is of a release without checks
  */
@@ -25,7 +25,7 @@ public record Audit(List<String> lost, String problem, String reread, long round
     return new Audit(lost, "", reread, round, unchecked, awaitsUpgrade);
   }
 
-  /** Adds a finding that is not from a check of the whole repository. An empty part keeps the present one. */
+  /** Records lost snapshots that were found outside a full check. An empty {@code part} keeps {@link #reread}. */
   public Audit withLoss(List<String> snapshots, String text, String part) {
     return new Audit(Stream.concat(lost.stream(), snapshots.stream()).distinct().toList(), text,
         part.isEmpty() ? reread : part, round, unchecked, awaitsUpgrade);

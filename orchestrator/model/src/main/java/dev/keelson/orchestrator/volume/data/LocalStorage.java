@@ -5,7 +5,7 @@ import dev.keelson.orchestrator.types.core.v1.PersistentVolume;
 import dev.keelson.orchestrator.types.storage.v1.StorageClass;
 import dev.keelson.orchestrator.volume.VolumeAnnotations;
 
-/** What classes, volumes and nodes say about the storage that agents provision. */
+/** Reads the parameters and annotations of local storage, which agents provision. */
 public final class LocalStorage {
   /** The parameter of a StorageClass whose volumes cannot exceed their size. */
   public static final String ENFORCE_SIZE = "enforceSize";

@@ -128,7 +128,6 @@ public record Transfer(String id, Work work, String source, String target, Strin
     };
   }
 
-  /** Returns the transfer at the start of another phase. */
   public Transfer in(Phase next) {
     return in(next, new Working(""));
   }

@@ -79,7 +79,6 @@ public final class NodeRestriction implements Mutator {
     }
   }
 
-  /** Returns the parts of a claim that a node must not change. */
   private static PersistentVolumeClaim protectedParts(PersistentVolumeClaim claim) {
     var rest = claim.copy();
     rest.editMetadata().removeResourceVersion().removeManagedFields();
