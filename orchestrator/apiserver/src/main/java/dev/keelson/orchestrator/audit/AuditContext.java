@@ -21,7 +21,7 @@ public class AuditContext {
     return CURRENT.orElse(NONE);
   }
 
-  /** Serves the request on this thread. */
+  /** Runs the request on this thread, with this context as the current one. */
   protected final void bind(Runnable request) {
     ScopedValue.where(CURRENT, this).run(request);
   }

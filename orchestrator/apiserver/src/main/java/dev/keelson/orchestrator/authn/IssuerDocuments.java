@@ -15,8 +15,6 @@ public final class IssuerDocuments {
   private final String keys;
 
   /**
-   * Creates both documents.
-   *
    * @param issuer must be a URL for discovery to work
    * @param keysUrl the external URL of {@link #KEYS_PATH}
    */

@@ -31,8 +31,6 @@ public final class SecretTokens implements TokenAuthenticator {
   private final Consumer<Secret> used;
 
   /**
-   * Verifies tokens with these keys.
-   *
    * @param used receives the Secret of each genuine token, and must not change it
    */
   public SecretTokens(List<PublicKey> keys, List<String> apiAudiences, ObjectLookup objects, InstantSource clock,

@@ -35,7 +35,7 @@ public final class StaticTokens implements TokenAuthenticator {
     return parse(TextFile.read(file), apiAudiences, LOG::warn);
   }
 
-  /** Lines that Kubernetes accepts keep their meaning, and get a warning if it is probably not the intended one. */
+  /** Parses the file as Kubernetes does, and warns about lines that are probably mistakes. */
   static StaticTokens parse(TextFile file, List<String> apiAudiences, Consumer<String> warnings) throws IOException {
     var users = new HashMap<ByteBuffer, User>();
     for (var row : Csv.parse(file)) {

@@ -16,11 +16,7 @@ public interface TokenAuthenticator {
    */
   Optional<TokenUser> authenticate(String token, List<String> audiences);
 
-  /**
-   * A token's user.
-   *
-   * @param audiences the requested audiences for which the token is valid
-   */
+  /** A token's user, and the requested audiences for which the token is valid. */
   record TokenUser(User user, List<String> audiences) {
     public TokenUser {
       audiences = List.copyOf(audiences);

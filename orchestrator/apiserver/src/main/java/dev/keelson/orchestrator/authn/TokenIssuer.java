@@ -28,11 +28,7 @@ import java.util.function.Supplier;
 
 /** Issues tokens for service accounts. Thread-safe; an RSA signature takes about 1 ms. */
 public final class TokenIssuer {
-  /**
-   * An object to which a token is bound, in addition to its account.
-   *
-   * @param kind {@code Pod}, {@code Secret} or {@code Node}
-   */
+  /** A Pod, Secret or Node to which a token is bound, in addition to its account. */
   public record Bound(String kind, String name, String uid) {}
 
   /**
@@ -49,11 +45,7 @@ public final class TokenIssuer {
     }
   }
 
-  /**
-   * An issued token.
-   *
-   * @param expiration the time by which the client should renew it
-   */
+  /** An issued token, and the time by which the client should renew it. */
   public record Issued(String token, Instant expiration) {}
 
   private final String issuer;
@@ -62,11 +54,7 @@ public final class TokenIssuer {
   private final InstantSource clock;
   private final Supplier<String> ids;
 
-  /**
-   * Creates an issuer with a fixed key.
-   *
-   * @param ids generates the UUIDs for the claim {@code jti}
-   */
+  /** Creates an issuer with a fixed key. {@code ids} generates the UUIDs for the claim {@code jti}. */
   public TokenIssuer(
       String issuer, List<String> apiAudiences, PrivateKey signing, PublicKey verifying, InstantSource clock,
       Supplier<String> ids) {

@@ -39,7 +39,7 @@ public final class Tokens implements TokenAuthenticator {
     return Optional.empty();
   }
 
-  /** A webhook may accept a token as that of a guest, who must not get the permissions of all known users. */
+  /** Adds system:authenticated, unless a webhook has accepted the token as an unauthenticated user's. */
   private static User withImpliedGroup(User user) {
     return user.name().equals(Names.ANONYMOUS) || user.isIn(Names.UNAUTHENTICATED) ? user
         : user.and(Names.AUTHENTICATED);

@@ -73,11 +73,7 @@ public final class Access {
     require(Attributes.ofResource(actor, "impersonate", group, resource, namespace, name));
   }
 
-  /**
-   * Creates the 403 error for a request.
-   *
-   * @param reason may be empty
-   */
+  /** Creates the 403 error for a request. The reason may be empty. */
   public static Refusal forbidden(Attributes attributes, String reason) {
     var why = cannot(attributes) + (reason.isEmpty() ? "" : ": " + reason);
     return attributes.isResource()

@@ -22,8 +22,6 @@ public final class Escalation {
   private final Authorizer authorizer;
 
   /**
-   * Creates a check against the roles in the index.
-   *
    * @param authorizer decides whether the user has the verbs {@code escalate} and {@code bind}
    */
   public Escalation(RbacIndex index, Authorizer authorizer) {

@@ -15,11 +15,7 @@ record Grantee(boolean group, String name) {
     return new Grantee(true, name);
   }
 
-  /**
-   * Converts a subject; empty for an unknown kind.
-   *
-   * @param here the binding's namespace, the default for service accounts
-   */
+  /** Converts a subject; empty for an unknown kind. Service accounts default to the binding's namespace. */
   static Optional<Grantee> of(Subject subject, String here) {
     var name = subject.name();
     return switch (subject.kind()) {

@@ -3,11 +3,7 @@ package dev.keelson.orchestrator.authz;
 import dev.keelson.base.GoQuote;
 import dev.keelson.orchestrator.types.rbac.v1.RoleBinding;
 
-/**
- * A reference from a binding to a role.
- *
- * @param namespace the role's namespace; empty for cluster roles
- */
+/** A reference from a binding to a role. The namespace is the role's; it is empty for cluster roles. */
 record RoleRef(RbacKind kind, String namespace, String name) {
   /** Returns a binding's role. A RoleBinding may also refer to a ClusterRole. */
   static RoleRef of(RoleBinding binding) {

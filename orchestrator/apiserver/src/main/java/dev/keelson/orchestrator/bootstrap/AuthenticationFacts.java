@@ -25,8 +25,6 @@ public final class AuthenticationFacts {
   private final ProxyHeaders headers;
 
   /**
-   * Takes the settings of this server.
-   *
    * @param clientAuthorities the CA of users' certificates, in PEM
    * @param proxyAuthority the CA of the certificate that this server uses as a client, in PEM
    * @param headers the headers in which a front proxy names the user

@@ -29,11 +29,7 @@ public final class Change implements WatchItem {
   /** A line of JSON, as watches send it. */
   public static final Rendering JSON_LINE = Change::line;
 
-  /**
-   * A linked list of encoded forms. They are held weakly, because an event is kept long after it was sent.
-   *
-   * @param others the forms that were encoded earlier
-   */
+  /** A linked list of encoded forms, newest first. They are held weakly: an event is kept long after it was sent. */
   private record Rendered(Rendering by, WeakReference<byte[]> bytes, @Nullable Rendered others) {}
 
   private final Type type;

@@ -81,7 +81,7 @@ final class Freshness {
     return reached;
   }
 
-  /** The fallback for etcd versions with unreliable progress notifications, and for a cache that cannot keep up. */
+  /** Lists from the store, if etcd's progress notifications are unreliable or the cache cannot keep up. */
   private CacheSnapshot fromStore() {
     return pages.everything(prefix).orElseThrow(CacheRefusals::listTooOld);
   }

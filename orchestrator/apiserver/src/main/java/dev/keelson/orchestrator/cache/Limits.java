@@ -50,9 +50,9 @@ final class Limits {
   static final int BATCH_BYTES_MAX = 128 << 10;
 
   /**
-   * The more watchers an event concerns, the longer further events are collected, so that each watcher gets them in one
-   * write: encryption, the system call and the client's wake-up are paid per write. At this rate they take less than
-   * half a core, however many watchers and events there are. A change after a pause is delivered immediately.
+   * Events are batched for this long per affected watcher, because encryption, the system call and the client's wake-up
+   * are paid per write. At this rate they take less than half a core, however many watchers and events there are. A
+   * change after a pause is delivered immediately.
    */
   static final Duration NOTIFY_INTERVAL_PER_WATCHER = Duration.ofNanos(100_000);
 

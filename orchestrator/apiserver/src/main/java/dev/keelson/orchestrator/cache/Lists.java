@@ -72,7 +72,7 @@ final class Lists {
     return feed.present().now().filter(now -> now.revision() == revision).or(() -> snapshots.find(revision));
   }
 
-  /** Only a first page keeps the snapshot: if later pages renewed it, a token that is in use would never expire. */
+  /** Reads a first page and keeps its snapshot. Later pages do not renew it, or a token in use would never expire. */
   private Listing firstPage(CacheSnapshot snapshot, String from, int limit, Selection selection) {
     Listing listing = page(snapshot, from, limit, selection);
     if (!listing.continueToken().isEmpty()) {

@@ -90,7 +90,7 @@ final class StorePages {
     return entries;
   }
 
-  /** One broken object must not keep all others from being served. */
+  /** Logs and skips an unreadable object, so that the others are still served. */
   Optional<Entry> decoded(Stored object) {
     try {
       return Optional.of(decoder.decode(object));

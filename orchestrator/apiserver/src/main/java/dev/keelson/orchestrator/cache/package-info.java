@@ -6,7 +6,7 @@
  * up to date. Only the worker of {@code Feed} makes changes; readers use immutable
  * {@link dev.keelson.orchestrator.cache.CacheSnapshot}s, and watchers read the
  * {@link dev.keelson.orchestrator.cache.EventRing} at their own pace. The feed and the request threads meet in
- * {@code Present}, {@code EventRing} and {@code WatcherPosition}.
+ * {@code LatestSnapshot}, {@code EventRing} and {@code WatcherPosition}.
  *
  * <p>Must not know: a kind by name, HTTP, which store it is.
  */

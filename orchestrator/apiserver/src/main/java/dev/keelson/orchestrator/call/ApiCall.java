@@ -39,11 +39,7 @@ public final class ApiCall {
   private final AuditContext audit = AuditContext.current();
   private volatile @Nullable PacedStream answer;
 
-  /**
-   * Creates a call without a flow, served as in the latest release.
-   *
-   * @param auditId identifies the request in logs and in the response
-   */
+  /** Creates a call that flow control has not classified, served as in the latest release. */
   public ApiCall(HttpCall http, RequestInfo info, User user, String auditId) {
     this(http, info, user, auditId, Flow.NONE, Release.LATEST);
   }

@@ -5,7 +5,7 @@ final class Limits {
   /** Shorter bodies gain nothing from compression on the networks between clients and API servers (as upstream). */
   static final int PLAIN_BYTES_MAX = 128 << 10;
 
-  /** The console polls, and often over a slow network. */
+  /** The lower threshold for the console, which polls, often over a slow network. */
   static final int CONSOLE_PLAIN_BYTES_MAX = 2 << 10;
 
   /** All Warning headers together stay below what proxies take as one header. */

@@ -9,11 +9,7 @@ import java.util.Map;
 
 /** A CEL expression in a configuration file. */
 public record ConfigExpression(String path, Expression expression) {
-  /**
-   * Compiles the expression in a node.
-   *
-   * @param types the allowed types of its result, as CEL names them
-   */
+  /** Compiles the expression in a node. {@code types} are the allowed result types, as CEL names them. */
   public static ConfigExpression compile(ConfigNode node, Language language, String... types) {
     try {
       var type = language.examine(node.requiredText()).type();

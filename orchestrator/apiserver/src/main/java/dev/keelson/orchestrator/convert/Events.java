@@ -3,10 +3,7 @@ package dev.keelson.orchestrator.convert;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Map;
 
-/**
- * Converts events: those of events.k8s.io/v1 and core/v1 are the same with different field names (events/v1
- * conversion.go).
- */
+/** Converts events between events.k8s.io/v1 and core/v1, which differ in field names (events/v1 conversion.go). */
 final class Events {
   private static final Map<String, String> CORE_NAMES = Map.of(
       "regarding", "involvedObject",

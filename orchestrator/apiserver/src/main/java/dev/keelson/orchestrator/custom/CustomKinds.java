@@ -63,7 +63,7 @@ public final class CustomKinds implements Kinds {
   @Override
   public void prepareUpdate(Resource resource, ObjectNode object, ObjectNode old) {}
 
-  /** Clients apply a null for a status that they have not set yet. */
+  /** Removes a null status, which clients apply when they have not set one yet. */
   @Override
   public void prepareSubresource(
       Resource resource, String subresource, ObjectNode object, ObjectNode old, Supplier<String> now) {
@@ -90,7 +90,7 @@ public final class CustomKinds implements Kinds {
     return errors;
   }
 
-  /** An object may have got its values before the CRD had the subresource, and must stay updatable. */
+  /** Returns only new errors: the values may predate the scale subresource, and the object must stay updatable. */
   private static List<FieldError> scaleErrors(Resource resource, JsonNode object, JsonNode old) {
     if (!resource.has("scale")) {
       return List.of();

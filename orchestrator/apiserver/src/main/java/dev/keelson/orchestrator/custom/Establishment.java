@@ -42,11 +42,7 @@ public final class Establishment {
     this.definition = definition;
   }
 
-  /**
-   * Returns a copy of the CRD with its new status.
-   *
-   * @param all all CRDs, with or without this one
-   */
+  /** Returns a copy of the CRD with its new status. {@code all} are all CRDs, with or without this one. */
   public static CustomResourceDefinition of(
       CustomResourceDefinition definition, Collection<CustomResourceDefinition> all, String now) {
     var establishment = new Establishment(definition.copy());

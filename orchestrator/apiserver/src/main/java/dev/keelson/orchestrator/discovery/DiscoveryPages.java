@@ -17,8 +17,6 @@ public final class DiscoveryPages {
   private final AtomicReference<@Nullable DiscoveryDocuments> documents = new AtomicReference<>();
 
   /**
-   * The documents are built at the first request.
-   *
    * @param registry supplies the resources that this server serves
    * @param others supplies the group versions outside the registry, such as those of aggregated servers
    * @param serverAddress host and port, for clients inside the cluster

@@ -39,7 +39,7 @@ final class LegacyDocuments {
         .setVersions(registry.versions(name).stream().map(LegacyDocuments::version).toList());
   }
 
-  /** Builds a group's page, such as {@code /apis/apps}. */
+  /** Builds a group's document, such as {@code /apis/apps}. */
   static APIGroup page(APIGroup group) {
     return APIGroup.empty().setKind("APIGroup").setApiVersion("v1").setName(group.name())
         .setVersions(group.versions()).setPreferredVersion(group.preferredVersion());
@@ -49,7 +49,7 @@ final class LegacyDocuments {
     return GroupVersionForDiscovery.empty().setGroupVersion(version.toString()).setVersion(version.version());
   }
 
-  /** Builds a version's page, such as {@code /api/v1} or {@code /apis/apps/v1}. */
+  /** Builds a version's document, such as {@code /api/v1} or {@code /apis/apps/v1}. */
   APIResourceList resources(GroupVersion version) {
     var document = APIResourceList.empty().setKind("APIResourceList");
     if (!version.group().isEmpty()) {

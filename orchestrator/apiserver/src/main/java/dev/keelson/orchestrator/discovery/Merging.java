@@ -18,7 +18,7 @@ final class Merging {
 
   /**
    * Adds the versions to {@code /apis}. Servers that do not respond are included too, as in Kubernetes: when a
-   * namespace is deleted, their objects must not be taken for deleted.
+   * namespace is deleted, their objects must not be assumed to be deleted.
    */
   static void add(APIGroupList list, List<AggregatedVersion> others) {
     var groups = list.editGroups();

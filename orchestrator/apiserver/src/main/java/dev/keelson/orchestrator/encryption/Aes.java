@@ -58,7 +58,7 @@ enum Aes {
     }
   }
 
-  /** With a wrong key, one value in 256 has valid padding, and must not pass as decrypted. */
+  /** Whether the plain text starts like an object. Needed because with a wrong key, 1 in 256 has valid padding. */
   private static boolean isObject(byte[] plain) {
     return ProtobufValues.isProtobuf(plain) || (plain.length > 2 && plain[0] == '{' && plain[1] == '"');
   }

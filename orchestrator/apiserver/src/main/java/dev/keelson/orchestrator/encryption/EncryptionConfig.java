@@ -26,11 +26,7 @@ public record EncryptionConfig(String source, Map<String, List<Spec>> providers)
 
   public record Identity() implements Spec {}
 
-  /**
-   * A key in the file.
-   *
-   * @param secret in base64
-   */
+  /** A key in the file; {@code secret} is in base64. */
   public record Key(Algorithm algorithm, String name, String secret) implements Spec {
     @Override
     public String toString() {

@@ -20,7 +20,7 @@ final class KeyCoverage {
   private static final int SAMPLE_ROWS = 5;
 
   private final Providers providers;
-  /** The keys that have decrypted a value. Only the others count as wrong, so one damaged value stops no server. */
+  /** The keys that have decrypted a value. They never count as wrong, so a damaged value cannot stop the server. */
   private final Set<Prefix> working = new HashSet<>();
   private final Map<Prefix, String> failed = new LinkedHashMap<>();
 

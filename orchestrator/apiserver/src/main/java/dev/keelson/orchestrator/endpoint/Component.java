@@ -3,9 +3,5 @@ package dev.keelson.orchestrator.endpoint;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/**
- * A component that {@code kubectl get componentstatuses} lists.
- *
- * @param complaint supplies its current error; empty while it is healthy
- */
+/** A component in {@code kubectl get componentstatuses}; {@code complaint} supplies its current error, if any. */
 public record Component(String name, Supplier<Optional<String>> complaint) {}

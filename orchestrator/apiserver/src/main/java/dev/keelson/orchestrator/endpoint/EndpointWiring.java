@@ -111,11 +111,7 @@ public final class EndpointWiring {
     return credentials.relay().read(credentials.nodes().of(node, "/stats/history"), User.ANONYMOUS, SUMMARY_MAX);
   }
 
-  /**
-   * Creates all endpoints.
-   *
-   * @param components the components that {@code componentstatuses} lists
-   */
+  /** Creates all endpoints. {@code components} are those that {@code componentstatuses} lists. */
   public Endpoints endpoints(Endpoints.Catalog catalog, List<Component> components) {
     var endpoints = new HashMap<String, Map<String, Endpoint>>();
     var bodies = new CodecBodies(codec);

@@ -62,7 +62,7 @@ final class EvictionEndpoint implements Endpoint {
       checkOptions(call, given, options.dryRun());
     }
     boolean dry = options.dryRun() || !given.dryRun().isEmpty();
-    // Unlike a deletion, an eviction takes an empty version for none, except in a dry run.
+    // Unlike a deletion, an eviction treats an empty resourceVersion as no precondition, except in a dry run.
     var preconditions = given.preconditions();
     if (preconditions.isPresent() && !dry && preconditions.resourceVersion().orElse("").isEmpty()) {
       preconditions.removeResourceVersion();

@@ -141,7 +141,7 @@ final class ScaleEndpoint {
     call.reply(200, shown(served, update.update(write, served.objects(), change, Upsert.NEVER).object()));
   }
 
-  /** The uid of a PUT is checked like that of any update, which has another message. */
+  /** Checks the UID of a patched Scale. A PUT uses the check of ordinary updates, which has another message. */
   private static void checkUid(Served served, ObjectNode scale, ObjectNode object) {
     var uid = Metadata.uid(scale);
     if (!uid.isEmpty() && !uid.equals(Metadata.uid(object))) {

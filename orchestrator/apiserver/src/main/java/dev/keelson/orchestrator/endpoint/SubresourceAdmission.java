@@ -29,11 +29,7 @@ final class SubresourceAdmission {
     this.admission = admission;
   }
 
-  /**
-   * Admits the POST of a subresource's object, which plugins may change.
-   *
-   * @param name the name of the main object
-   */
+  /** Admits the POST of a subresource's object, which plugins may change. {@code name} is the main object's. */
   void create(ApiCall call, Served served, String name, ObjectNode object, WriteOptions options) {
     ask(call, served, name, Operation.CREATE, Optional.of(object), Optional.empty(), options);
   }

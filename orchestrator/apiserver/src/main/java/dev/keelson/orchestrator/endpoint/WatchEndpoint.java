@@ -81,7 +81,7 @@ final class WatchEndpoint implements Endpoint {
     changes.awaitClosed();
   }
 
-  /** JSON and protobuf watchers each share joined events among themselves. */
+  /** Opens the event stream. Concatenated events are shared among the watchers that use the same encoding. */
   private EventStream open(ApiCall call, EventForm form, Runnable disconnected) {
     return EventStream.open(call, form, form instanceof EventForm.Lines ? lines : frames, disconnected);
   }

@@ -91,7 +91,7 @@ public final class Dispatcher {
     return claim;
   }
 
-  /** The level may have been deleted since the request was classified. */
+  /** Returns the flow's level, or catch-all if it was deleted after the request was classified. */
   private Level level(Flow flow) {
     return Objects.requireNonNullElse(levels.get(flow.level()), catchAll);
   }
@@ -138,7 +138,8 @@ public final class Dispatcher {
 
   private boolean fitsInsteadOfStalled(Claim claim) {
     var level = claim.level;
-    // Stalled requests use memory too, so their number is limited. Small limits must not bring back the deadlock.
+    // Stalled requests use memory too, so their number is limited. The limit has a floor, or a small one would let
+    // requests that wait for each other deadlock.
     return level.mayReplaceStalled(claim) && level.executing < Math.max(serverSeats, FlowSettings.USUAL.seats())
         && fits(claim, level.seats - level.stalledSeats);
   }

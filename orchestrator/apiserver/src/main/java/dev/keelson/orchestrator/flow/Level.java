@@ -124,7 +124,7 @@ final class Level {
     claim.counts.executions.add(Duration.ofNanos(now - claim.started));
   }
 
-  /** A stalled watch loses its seats, because its client may never read the initial events. */
+  /** Marks slow requests as stalled. A watch loses its seats instead: its client may never read the initial events. */
   void findStalled(long now) {
     while (!recent.isEmpty() && now - recent.getFirst().started >= STALL_NANOS) {
       var claim = recent.removeFirst();

@@ -81,11 +81,7 @@ public final class Pacer {
     this.lanes = LANES_PER_READ * Math.max(1, processors / 2);
   }
 
-  /**
-   * Admits, queues or rejects a request.
-   *
-   * @param origin distinguishes the programs that share a user
-   */
+  /** Admits, queues or rejects a request. {@code origin} distinguishes the programs that share a user. */
   public synchronized Ticket enter(Work work, int origin) {
     if (work.isHealthCheck()) {
       return Ticket.FREE; // A delay could get the server restarted, and a load balancer is no reason to pace others.

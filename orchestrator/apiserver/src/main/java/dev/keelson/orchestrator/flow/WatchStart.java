@@ -11,7 +11,7 @@ public final class WatchStart {
     ScopedValue.where(RELEASE, release).run(watch);
   }
 
-  /** Called on the thread of the watch. */
+  /** Releases the seats of the watch that this thread serves, if any. */
   public static void complete() {
     if (RELEASE.isBound()) {
       RELEASE.get().run();

@@ -101,7 +101,7 @@ public record HistoryLog(ObjectStore store) {
     store.deleteRange(HistoryKey.CHANGES + fromPath, HistoryKey.CHANGES + toPath);
   }
 
-  /** Deleting does not help a full disk: the store keeps a copy of what it deletes until the next compaction. */
+  /** Throws if the disk is nearly full. Deleting would not help: the store keeps a copy until the next compaction. */
   void requireDisk() {
     if (store.isDiskShort()) {
       throw Refusals.unavailable("the disk of this server is nearly full");

@@ -4,11 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.keelson.orchestrator.object.Metadata;
 import dev.keelson.orchestrator.resource.Resource;
 
-/**
- * Names an object, and all earlier ones of the same name.
- *
- * @param namespace empty for cluster scope
- */
+/** Names an object, and all earlier ones of the same name. The namespace is empty for cluster scope. */
 public record ObjectName(String group, String resource, String namespace, String name) {
   public static ObjectName of(Resource resource, JsonNode object) {
     return new ObjectName(resource.group(), resource.plural(), Metadata.namespace(object), Metadata.name(object));

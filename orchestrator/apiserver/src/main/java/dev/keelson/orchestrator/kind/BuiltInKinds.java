@@ -90,7 +90,7 @@ public final class BuiltInKinds implements Kinds {
     return and(errors, checks.addresses(resource.kind(), "", object, MissingNode.getInstance()));
   }
 
-  /** An earlier version of Keelson may have stored the template, and its workload must keep running. */
+  /** Whether a controller created it from a template. Legacy rules then suffice, so old workloads keep running. */
   private static boolean isFromTemplate(Resource resource, ObjectNode object) {
     return (PodTemplates.of(resource).isPresent() || resource.kind().equals("PersistentVolumeClaim"))
         && ApiObject.of(object).metadata().ownerReferences().stream()

@@ -58,7 +58,9 @@ final class DeviceSelectors {
     });
   }
 
-  /** Stored expressions may use libraries of a later release than the emulated one. */
+  /**
+   * Compiles the new selectors only, because stored ones may use libraries of a later release than the emulated one.
+   */
   private static void check(ListField<DeviceSelectorField> selectors, List<String> stored) {
     selectors.stream().limit(ITEMS_MAX).filter(selector -> selector.cel().present())
         .map(selector -> selector.cel().expression()).filter(text -> text.text().length() <= LENGTH_MAX)

@@ -48,7 +48,8 @@ final class JobSelector {
     labels.put(NAME, name);
     labels.put(LEGACY_NAME, name);
     var own = job.metadata().labels();
-    // Kubernetes labels a Job that has no labels only after validation, so a bad name is no error of these labels.
+    // Kubernetes labels a Job that has no labels only after validation, so a bad name must not also cause errors about
+    // the labels.
     if (own.isEmpty() ? Labels.value(name).isEmpty() : own.json() instanceof InheritedLabels) {
       job.editMetadata().setLabels(labels); // the default of a Job's labels
     }

@@ -3,10 +3,7 @@ package dev.keelson.orchestrator.kind;
 import dev.keelson.orchestrator.defaults.WorkloadDefaults;
 import dev.keelson.orchestrator.types.apps.v1.DaemonSet;
 
-/**
- * Counts the changes of a DaemonSet's template. apps/v1 has no field for that, so it is in an annotation, as in
- * Kubernetes.
- */
+/** Counts the changes of a DaemonSet's template in an annotation, as Kubernetes does: apps/v1 has no such field. */
 final class TemplateGeneration {
   private static final String ANNOTATION = "deprecated.daemonset.template.generation";
 

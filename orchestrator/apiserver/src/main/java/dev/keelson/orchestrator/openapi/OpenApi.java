@@ -36,11 +36,7 @@ public final class OpenApi {
     this.fingerprint = new Fingerprint(schema.table(), descriptions, Enumerations.read());
   }
 
-  /**
-   * Reads the descriptions that are part of the program.
-   *
-   * @param aggregated the documents of aggregated servers
-   */
+  /** Creates an instance with the bundled descriptions, and the documents of aggregated servers. */
   public static OpenApi of(Supplier<Registry> registry, Supplier<List<AggregatedDocument>> aggregated, Schema schema) {
     return new OpenApi(registry, aggregated, schema, Descriptions.read());
   }
@@ -55,11 +51,7 @@ public final class OpenApi {
     return page("v3", JSON, all(), aggregatedHashes(), out -> out.write(index()));
   }
 
-  /**
-   * Returns the document of one group version, if it exists.
-   *
-   * @param path the path below {@code /openapi/v3/}, such as {@code api/v1} or {@code apis/apps/v1}
-   */
+  /** Returns the document at a path below {@code /openapi/v3/}, such as {@code apis/apps/v1}, if it exists. */
   public Optional<Page> v3(String path) {
     return registry.get().versions().stream().filter(version -> version.path().equals(path)).findFirst()
         .map(this::v3Page);

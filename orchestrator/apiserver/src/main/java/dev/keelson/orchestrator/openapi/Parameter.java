@@ -2,12 +2,7 @@ package dev.keelson.orchestrator.openapi;
 
 import java.util.List;
 
-/**
- * A parameter of a request.
- *
- * @param place {@code path} or {@code query}
- * @param type the JSON type
- */
+/** A parameter of a request. {@code place} is {@code path} or {@code query}; {@code type} is the JSON type. */
 record Parameter(String name, String place, String type, String description) {
   static final Parameter NAMESPACE = path("namespace", "namespace of the object");
   static final Parameter NAME = path("name", "name of the object");

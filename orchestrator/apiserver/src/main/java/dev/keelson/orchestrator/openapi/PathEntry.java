@@ -5,12 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.function.Function;
 
-/**
- * A path with its operations.
- *
- * @param path a template such as {@code /api/v1/namespaces/{namespace}/pods}
- * @param parameters the parameters in the path
- */
+/** A path template, such as {@code /api/v1/namespaces/{namespace}/pods}, with its parameters and operations. */
 record PathEntry(String path, List<Parameter> parameters, List<Operation> operations) {
   PathEntry {
     parameters = List.copyOf(parameters);

@@ -3,10 +3,7 @@ package dev.keelson.orchestrator.openapi;
 import java.util.HashMap;
 import java.util.Map;
 
-/**
- * Our own descriptions for fields that hold structs, which {@link Descriptions} lacks. A name has the same description
- * everywhere. To add one, add a line.
- */
+/** Keelson's own descriptions of fields that hold structs, by field name. {@link Descriptions} lacks them. */
 final class StructFields {
   private static final String TABLE = """
       metadata               Standard object's metadata. It has the name, labels and annotations.

@@ -149,8 +149,8 @@ public final class StoredObjects implements ObjectRegistry {
   }
 
   /**
-   * One unreadable object would make every list of its resource fail. Checking requests is not enough, because patches
-   * and managedFields turn values into keys.
+   * Rejects JSON with a key that is too long to parse, which would make every list of the resource fail. Checking
+   * requests is not enough, because patches and managedFields turn values into keys.
    */
   private static void requireReadable(byte[] value) {
     if (value.length <= Keys.BYTES_MAX) {

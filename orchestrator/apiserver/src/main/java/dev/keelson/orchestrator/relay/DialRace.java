@@ -78,7 +78,7 @@ final class DialRace {
     return failure;
   }
 
-  /** Users search for the direct error, unless the agent was reached and its certificate is the problem. */
+  /** Prefers the direct error, which users know, unless the tunnel reached the agent and its certificate is bad. */
   private static IOException moreUseful(IOException direct, IOException tunneled) {
     return tunneled.getCause() instanceof CertificateException ? tunneled : direct;
   }

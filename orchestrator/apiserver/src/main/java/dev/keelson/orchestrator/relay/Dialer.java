@@ -63,8 +63,6 @@ public final class Dialer implements Connector {
       Instant until) {}
 
   /**
-   * Creates a dialer.
-   *
    * @param identities creates the client certificate for agents; empty if the CA's key is not available
    * @param authorities the CAs of agents' certificates; empty unless the operator has set them
    * @param clusterAuthorities the CAs that verify agents if {@code authorities} is empty
@@ -129,7 +127,7 @@ public final class Dialer implements Connector {
     }
   }
 
-  /** A direct connection needs fewer round trips, so once it works again, it wins even without a head start. */
+  /** Races a direct connection against the tunnel. The direct one needs fewer round trips, so it wins if it works. */
   private Socket toAgent(Backend agent, Duration limit) throws IOException {
     var tls = forAgent(agent);
     var headStart =
@@ -161,7 +159,7 @@ public final class Dialer implements Connector {
   }
 
   /**
-   * Private addresses repeat across sites, so a certificate for the address does not identify the node. A kubelet's
+   * Whether the certificate belongs to another node, since private addresses repeat across sites. A kubelet's
    * certificate may have any subject, but that of an agent with a tunnel names its node.
    */
   static boolean isOtherMachine(String subject, String node, boolean hasTunnel) {

@@ -72,11 +72,7 @@ public final class Relay {
     this.reserved = reserved;
   }
 
-  /**
-   * Fetches a short response for this server's own use.
-   *
-   * @throws IOException if the request fails or times out
-   */
+  /** Fetches a short response for this server's own use. */
   public byte[] read(Destination destination, User reader, Duration limit) throws IOException {
     try (var backend = dialer.open(destination.backend(), limit); var _ = backend.within(limit)) {
       var headers = new ArrayList<>(identityHeaders.apply(reader));
@@ -229,7 +225,7 @@ public final class Relay {
     return new LinkRewriter(prefix(call.http().target(), destination.target()), destination.backend().authority());
   }
 
-  /** Returns the proxy prefix of a target. If nothing follows the prefix, {@code passedOn} has an extra slash. */
+  /** Returns the proxy prefix of a target. If nothing follows the prefix, the backend's target has an extra slash. */
   static String prefix(String target, String passedOn) {
     int length = target.length() - passedOn.length();
     return length <= 0 ? "" : target.substring(0, target.charAt(length) == '/' ? length : length + 1);

@@ -31,8 +31,6 @@ public final class ServerDialer implements Connector {
   private final Optional<String> name;
 
   /**
-   * Creates a dialer for one aggregated server.
-   *
    * @param own the client certificate
    * @param authorities the CA bundle in PEM; empty for the system's CAs
    * @param name the name that the server's certificate must contain; empty to accept any certificate

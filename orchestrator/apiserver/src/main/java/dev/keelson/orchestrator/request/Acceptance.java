@@ -9,11 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/**
- * The response format that a client requests.
- *
- * @param pretty whether the output is indented
- */
+/** The response format that a client requests. Negotiation throws a 406 refusal if no format is acceptable. */
 public record Acceptance(Encoding encoding, Form form, boolean pretty) {
   private static final String JSON = "application/json";
   private static final String YAML = "application/yaml";
@@ -37,52 +33,32 @@ public record Acceptance(Encoding encoding, Form form, boolean pretty) {
     METADATA
   }
 
-  /**
-   * Negotiates the format of a response that has no protobuf encoding.
-   *
-   * @throws dev.keelson.orchestrator.status.Refusal 406
-   */
+  /** Negotiates the format of a response that has no protobuf encoding. */
   public static Acceptance of(HttpCall call) {
     return find(call, offer -> offer.encoding() != Encoding.PROTOBUF)
         .orElseThrow(() -> Refusals.notAcceptable(List.of(JSON, YAML, JSON + WATCH)));
   }
 
-  /**
-   * Negotiates the format for a built-in type. Tables have no protobuf.
-   *
-   * @throws dev.keelson.orchestrator.status.Refusal 406
-   */
+  /** Negotiates the format for a built-in type. Tables have no protobuf. */
   public static Acceptance ofBuiltIn(HttpCall call) {
     return find(call, offer -> offer.encoding() != Encoding.PROTOBUF || offer.form() != Form.TABLE)
         .orElseThrow(Acceptance::refusal);
   }
 
-  /**
-   * Negotiates the format for a custom type, where only PartialObjectMetadata has protobuf.
-   *
-   * @throws dev.keelson.orchestrator.status.Refusal 406
-   */
+  /** Negotiates the format for a custom type, where only PartialObjectMetadata has protobuf. */
   public static Acceptance ofCustom(HttpCall call) {
     return find(call, offer -> offer.encoding() != Encoding.PROTOBUF || offer.form() == Form.METADATA)
         .orElseThrow(Acceptance::refusal);
   }
 
-  /**
-   * Negotiates the format for a watch of a custom type, whose events have no YAML.
-   *
-   * @throws dev.keelson.orchestrator.status.Refusal 406
-   */
+  /** Negotiates the format for a watch of a custom type, whose events have no YAML. */
   public static Acceptance ofCustomWatch(HttpCall call) {
     return find(call, offer -> offer.encoding() == Encoding.JSON
         || (offer.encoding() == Encoding.PROTOBUF && offer.form() == Form.METADATA))
         .orElseThrow(() -> Refusals.notAcceptable(List.of(JSON + WATCH, PROTOBUF + WATCH)));
   }
 
-  /**
-   * Negotiates the format for a response without metadata, which has no Table or metadata form.
-   *
-   * @throws dev.keelson.orchestrator.status.Refusal 406
-   */
+  /** Negotiates the format for a response without metadata, which has no Table or metadata form. */
   public static Acceptance ofWhole(HttpCall call) {
     return find(call, offer -> offer.form() == Form.WHOLE).orElseThrow(Acceptance::refusal);
   }

@@ -27,8 +27,6 @@ public final class Custom {
   private final Remade<JsonNode> form;
 
   /**
-   * Describes one version of a CRD.
-   *
    * @param version the entry of {@code spec.versions}
    * @param ending whether the CRD is being deleted, so that objects can be deleted but not created
    * @param versions all versions of the CRD by apiVersion; may be filled later, before the first use

@@ -1,10 +1,6 @@
 package dev.keelson.orchestrator.resource;
 
-/**
- * An API group in one version.
- *
- * @param group empty for the core group
- */
+/** An API group in one version. The core group is empty. */
 public record GroupVersion(String group, String version) {
   /** Reads {@code apps/v1} or {@code v1}. */
   public static GroupVersion of(String text) {

@@ -114,8 +114,8 @@ final class AccessGate implements Gate {
   }
 
   /**
-   * {@code kubectl proxy} adds its credentials to the requests of any web page. Unlike resources, the program's routes
-   * do not all require a media type that a page of another origin is unable to send.
+   * Rejects cross-origin writes to the program's routes. {@code kubectl proxy} adds its credentials to any web page's
+   * requests, and unlike resources, some routes accept media types that other origins can send.
    */
   private static void refuseForeignPage(HttpCall call, RequestInfo info) {
     if (info.path().startsWith(ProgramRoutes.PREFIX) && call.header("origin").isPresent() && RequestCheck.isUnsafe(call)

@@ -57,7 +57,7 @@ final class ApiHandler implements HttpHandler {
     threads.execute(() -> serve(http));
   }
 
-  /** Clients without authentication are rejected before they have sent megabytes. */
+  /** Checks access before the body arrives, so that unauthorized clients cannot send megabytes. */
   @Override
   public void checkAccess(HttpCall http, Runnable admitted) {
     threads.execute(() -> auditor.runCheck(http, auditId -> {

@@ -113,7 +113,7 @@ public final class ApiServer implements AutoCloseable {
     return wiring.keys();
   }
 
-  /** Metrics of controllers and scheduler in this process, for the metrics page. */
+  /** Metrics of controllers and scheduler in this process, for {@code /metrics}. */
   public WorkMetrics work() {
     return wiring.work();
   }
@@ -168,7 +168,7 @@ public final class ApiServer implements AutoCloseable {
     return wiring.tunnels().sources(node);
   }
 
-  /** Fetches a short page from a node's agent, with this server's client certificate. */
+  /** Fetches a short response from a node's agent, with this server's client certificate. */
   public byte[] readFromAgent(String node, String target, Duration limit) throws IOException {
     return wiring.readFromAgent(node, target, limit);
   }

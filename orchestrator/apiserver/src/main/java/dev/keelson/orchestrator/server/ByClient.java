@@ -9,8 +9,8 @@ import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
 /**
- * Selects between two variants of the discovery or OpenAPI pages, by client. Operators and charts break if they see API
- * versions that Kubernetes has removed, but kubectl and the server's manifest directory need them to apply old
+ * Selects between two variants of the discovery or OpenAPI handlers, by client. Operators and charts break if they see
+ * API versions that Kubernetes has removed, but kubectl and the server's manifest directory need them to apply old
  * manifests.
  *
  * @param listed the variant for most clients

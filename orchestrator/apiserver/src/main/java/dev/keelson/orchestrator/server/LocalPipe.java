@@ -10,7 +10,7 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * Passes a response body from the handler's thread to one reading thread. The writer gets a callback when a piece is
+ * Passes a response body from the handler's thread to one reading thread. The writer gets a callback when a chunk is
  * read, and must itself limit how far it writes ahead. One lock guards the shared state.
  */
 final class LocalPipe extends InputStream implements LocalCall.Sink {
@@ -83,7 +83,7 @@ final class LocalPipe extends InputStream implements LocalCall.Sink {
     return count;
   }
 
-  /** Waits for a non-empty piece. Returns false at the end of the stream. */
+  /** Waits for a non-empty chunk. Returns false at the end of the stream. */
   private boolean next() {
     Piece piece;
     lock.lock();

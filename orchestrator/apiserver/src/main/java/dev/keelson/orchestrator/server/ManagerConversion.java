@@ -10,11 +10,7 @@ import dev.keelson.orchestrator.types.ApiObject;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * Converts a custom resource for its field managers, through the webhook of its CRD.
- *
- * @param own the writer's apiVersion
- */
+/** Converts a custom resource for its field managers by its CRD's webhook; {@code own} is the writer's apiVersion. */
 record ManagerConversion(Converter converter, Custom custom, String own) implements Conversion {
   static Conversion of(Resource resource, Converter converter) {
     return resource.custom().filter(Custom::isConvertedElsewhere)
@@ -33,7 +29,7 @@ record ManagerConversion(Converter converter, Custom custom, String own) impleme
         custom.version(apiVersion).orElseThrow());
   }
 
-  /** Pruning may have removed all metadata, which webhooks expect. */
+  /** Returns a copy that has metadata, which webhooks expect and pruning may have removed. */
   private static ObjectNode complete(ObjectNode object) {
     var copy = object.deepCopy();
     var _ = ApiObject.of(copy).editMetadata();

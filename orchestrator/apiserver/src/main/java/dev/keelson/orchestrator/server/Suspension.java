@@ -10,11 +10,11 @@ import java.util.function.BooleanSupplier;
 
 /**
  * Rejects resource requests from other processes while this server's store is known to be outdated, so that clients
- * switch to another server. Otherwise their watches and cached reads would silently stay stale. Health and status pages
- * stay available. Thread-safe.
+ * switch to another server. Otherwise their watches and cached reads would silently stay stale. Health and status
+ * endpoints stay available. Thread-safe.
  */
 public final class Suspension {
-  /** A client retries on the same connection, so only a new one can reach another server. */
+  /** The least time between disconnects. They are needed because a client retries on the same connection. */
   private static final Duration DISCONNECT_PERIOD = Duration.ofSeconds(5);
 
   private final InstantSource clock;

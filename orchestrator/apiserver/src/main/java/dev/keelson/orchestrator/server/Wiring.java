@@ -149,11 +149,7 @@ final class Wiring {
   private final LastChanges lastChanges;
   private final Closer parts;
 
-  /**
-   * Creates the components that all request handlers share.
-   *
-   * @param parts collects the components to close
-   */
+  /** Creates the components that all request handlers share, and adds those that must be closed to {@code parts}. */
   Wiring(ObjectStore store, ApiSettings settings, ClusterKeys keys, InstantSource clock, RandomGenerator identities,
       Closer parts) throws IOException {
     this.store = store;

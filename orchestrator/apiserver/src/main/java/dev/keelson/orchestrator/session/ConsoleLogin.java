@@ -68,10 +68,7 @@ public final class ConsoleLogin {
     }
   }
 
-  /**
-   * True also for the console's requests without the cookie: status 401 makes the page log in again, whereas an
-   * anonymous user would get 403.
-   */
+  /** Also true for console requests without a cookie: they need 401, which triggers a login, rather than 403. */
   private static boolean usesSession(HttpCall call, RequestInfo info) {
     boolean hasCookie = CookieSessions.COOKIE.read(call).isPresent();
     if ((!hasCookie && call.header(RequestCheck.HEADER).isEmpty()) || !Credential.of(call).isEmpty()

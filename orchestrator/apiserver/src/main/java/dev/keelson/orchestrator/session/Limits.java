@@ -25,10 +25,10 @@ final class Limits {
   /** The limit on concurrent lookups of known sessions. They precede flow control, and are slow in an outage. */
   static final int KNOWN_LOOKUPS_MAX = 256;
 
-  /** Anybody can send an invented cookie, and it is looked up before flow control. */
+  /** Limits concurrent lookups of unknown cookies, which anybody can send, and which precede flow control. */
   static final int UNKNOWN_LOOKUPS_MAX = 64;
 
-  /** Anybody can send an invented code, and a slow provider holds a seat of flow control for each. */
+  /** Limits concurrent calls to the OIDC provider: anybody can cause one, and each holds a flow control seat. */
   static final int PROVIDER_CALLS_MAX = 8;
 
   private Limits() {}

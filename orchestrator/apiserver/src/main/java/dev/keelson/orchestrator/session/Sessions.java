@@ -74,7 +74,7 @@ final class Sessions {
     }
   }
 
-  /** A late response still counts for the next request. */
+  /** Looks the session up on a new thread. A result that arrives after the timeout applies to the next request. */
   private CompletableFuture<Boolean> startLookup(Handle handle) {
     acquire(knownLookups);
     var result = new CompletableFuture<Boolean>();

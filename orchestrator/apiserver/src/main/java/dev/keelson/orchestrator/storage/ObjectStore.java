@@ -82,11 +82,7 @@ public interface ObjectStore extends AutoCloseable {
     long _ = currentRevision();
   }
 
-  /**
-   * Watches all keys that begin with {@code prefix}. Does not block: errors are reported by the watch.
-   *
-   * @param fromRevision the first revision to deliver
-   */
+  /** Watches the keys with this prefix from {@code fromRevision} on. Does not block: the watch reports errors. */
   StoreWatch watch(String prefix, long fromRevision);
 
   /**
@@ -110,7 +106,7 @@ public interface ObjectStore extends AutoCloseable {
     return Map.of();
   }
 
-  /** Metrics for the API server's page. */
+  /** Returns metrics for the API server's {@code /metrics}. */
   default List<Family> metrics() {
     return List.of();
   }

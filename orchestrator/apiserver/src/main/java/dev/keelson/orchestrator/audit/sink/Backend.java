@@ -7,7 +7,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** Stores audit events. Only the worker of its {@link Sink} sends and closes. */
+/** Stores audit events. Only the worker of its {@link Sink} calls {@code send} and {@code close}. */
 public interface Backend extends Closeable {
   /** Returns the value of the label {@code plugin} in the error metric. */
   String name();
@@ -17,11 +17,7 @@ public interface Backend extends Closeable {
 
   void send(List<byte[]> events) throws IOException;
 
-  /**
-   * Returns the delay before a batch is sent again; empty if it is dropped.
-   *
-   * @param failures how often this batch has failed
-   */
+  /** Returns the delay before a batch that has failed {@code failures} times is sent again; empty to drop it. */
   default Optional<Duration> retryAfter(IOException failure, int failures) {
     return Optional.empty();
   }

@@ -53,11 +53,7 @@ public final class Auditor implements AutoCloseable {
     return auditor;
   }
 
-  /**
-   * Serves a request on this thread.
-   *
-   * @param request serves the request, given its audit ID
-   */
+  /** Serves a request on this thread, by calling {@code request} with its audit ID. */
   public void run(HttpCall http, Consumer<String> request) {
     run(http, request, false);
   }

@@ -108,7 +108,7 @@ final class Trail extends AuditContext {
     annotate(Sink.TRUNCATED, "true");
   }
 
-  /** A client that disconnects during a long response is no fault of the server. */
+  /** Sets the final stage to Panic, unless the client merely disconnected during a long response. */
   @Override
   public void failed(Throwable unexpected) {
     if (!(unexpected instanceof UncheckedIOException && facts.hasStatus())) {

@@ -1,8 +1,8 @@
 /**
  * Turns requests into audit events.
  *
- * <p>Start at {@link dev.keelson.orchestrator.audit.trail.Auditor}. A trail belongs to the thread of its request; only
- * a timeout reaches it from another one.
+ * <p>Start at {@link dev.keelson.orchestrator.audit.trail.Auditor}. The thread of a request owns its audit state;
+ * another thread touches it only when the request times out.
  *
  * <p>Must not know: how requests are served.
  */

@@ -14,22 +14,14 @@ import java.util.stream.Collectors;
 public record AuthenticationConfig(List<JwtIssuer> issuers, Optional<Anonymous> anonymous) {
   private static final int ISSUERS_MAX = 64;
 
-  /**
-   * The paths on which anonymous requests are allowed.
-   *
-   * @param paths empty for all
-   */
+  /** The paths on which anonymous requests are allowed; an empty set means all. */
   public record Anonymous(boolean isEnabled, Set<String> paths) {
     public boolean allows(String path) {
       return isEnabled && (paths.isEmpty() || paths.contains(path));
     }
   }
 
-  /**
-   * Parses and validates a file.
-   *
-   * @param ownIssuer the issuer of service account tokens
-   */
+  /** Parses and validates a file. {@code ownIssuer} is the issuer of service account tokens. */
   public static AuthenticationConfig read(TextFile file, String ownIssuer) throws IOException {
     return ConfigNode.read(file, "AuthenticationConfiguration", List.of("v1", "v1beta1", "v1alpha1"), root -> {
       var entries = root.fields("apiVersion", "kind", "jwt", "anonymous").get("jwt").items(ISSUERS_MAX);

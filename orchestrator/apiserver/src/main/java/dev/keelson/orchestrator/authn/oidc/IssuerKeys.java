@@ -48,11 +48,7 @@ final class IssuerKeys implements AutoCloseable {
   private final Worker worker = Workers.SYSTEM.named("oidc-keys").build(this::refreshRegularly);
   private volatile State state = new State(JSON.missingNode(), List.of(), "", Instant.EPOCH);
 
-  /**
-   * The state after a fetch.
-   *
-   * @param problem the error; empty if the fetch succeeded
-   */
+  /** The state after a fetch; {@code problem} is empty if it succeeded. */
   private record State(JsonNode discovery, List<JWK> keys, String problem, Instant fetched) {}
 
   IssuerKeys(IssuerAddress address, MetricVector fetchTimes, InstantSource clock) {
@@ -162,7 +158,7 @@ final class IssuerKeys implements AutoCloseable {
     }
   }
 
-  /** One key of an unknown type must not disable the others. */
+  /** Returns empty for a key that is invalid or of an unknown type, so that it does not disable the others. */
   private static Optional<JWK> signingKey(JsonNode json) {
     try {
       return Optional.of(JWK.parse(json.toString())).filter(key -> key instanceof RSAKey || key instanceof ECKey)

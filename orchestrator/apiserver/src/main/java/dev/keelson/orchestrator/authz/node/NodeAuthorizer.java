@@ -29,7 +29,7 @@ public final class NodeAuthorizer implements Authorizer {
   private static final String LEASES_NAMESPACE = "kube-node-lease";
   private static final Pattern SHARED_FILE = Pattern.compile(FileClient.PATH + "[0-9a-f]{64}");
 
-  /** The objection for which the decision gives no reason: the node simply has no rule for the request. */
+  /** Means that no rule matches the request; the decision then gives no reason. */
   private static final String UNKNOWN = "?";
 
   private final NodeIndex index;
@@ -82,7 +82,7 @@ public final class NodeAuthorizer implements Authorizer {
         && FileCatalog.KEY.equals(new ObjectKey(wanted.namespace(), wanted.name()));
   }
 
-  /** Returns why the request is not allowed; empty if it is allowed. */
+  /** Returns why the request is not allowed; empty if it is allowed. The check methods below do the same. */
   private String objection(Attributes wanted, String node) {
     return switch (wanted.group() + "/" + wanted.resource()) {
       case "/nodes" -> node(wanted, node);

@@ -1,8 +1,4 @@
 package dev.keelson.orchestrator.authz.node;
 
-/**
- * A reference from a pod to another object.
- *
- * @param resource such as {@code secrets}
- */
+/** A reference from a pod to another object; {@code resource} is a plural, such as {@code secrets}. */
 record Reference(String resource, String namespace, String name) {}

@@ -17,11 +17,7 @@ public final class EntryDecoder {
   /** The delta bases, indexed by the hash of {@code generateName}, which the objects of a template share. */
   private final AtomicReferenceArray<@Nullable DeltaBase> bases = new AtomicReferenceArray<>(BASES);
 
-  /**
-   * Creates a decoder for one kind.
-   *
-   * @param toJson converts the stored JSON to what is cached
-   */
+  /** Creates a decoder for one kind; {@code toJson} converts the stored JSON to what is cached. */
   public EntryDecoder(FieldReader fields, UnaryOperator<byte[]> toJson) {
     this.fields = fields;
     this.toJson = toJson;
@@ -56,7 +52,7 @@ public final class EntryDecoder {
     return delta.orElse(entry);
   }
 
-  /** Objects without a template are often all different, and then indexing each as a base would be wasted. */
+  /** Samples the objects without a template that become bases: they often all differ, and indexing costs time. */
   private static boolean isSampled(Entry entry) {
     return (entry.key().hashCode() + entry.revision()) % SAMPLED_ONE_IN == 0;
   }

@@ -44,7 +44,7 @@ final class Amounts {
     }
   }
 
-  /** The view's double would round a large integer. */
+  /** Reads a bound from the JSON, because the view's double would round a large integer. */
   private static BigDecimal exact(JSONSchemaProps schema, String bound) {
     return schema.json().path(bound).decimalValue();
   }

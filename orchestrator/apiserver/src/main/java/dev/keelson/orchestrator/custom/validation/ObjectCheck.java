@@ -23,11 +23,7 @@ public final class ObjectCheck {
     this.rules = ObjectRules.any(schema) ? Optional.of(new ObjectRules(schema, release)) : Optional.empty();
   }
 
-  /**
-   * Validates an object.
-   *
-   * @param old missing when the object is new
-   */
+  /** Validates an object; {@code old} is missing when the object is new. */
   public List<FieldError> errors(JsonNode object, JsonNode old) {
     return withRules(form.errors(object, old), object, old);
   }

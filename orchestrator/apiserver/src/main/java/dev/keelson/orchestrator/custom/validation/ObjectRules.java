@@ -47,11 +47,7 @@ public final class ObjectRules {
         || any(Subschemas.items(schema)) || any(Subschemas.values(schema)));
   }
 
-  /**
-   * Returns an error for each rule that the object violates.
-   *
-   * @param old missing when the object is new
-   */
+  /** Returns an error for each rule that the object violates; {@code old} is missing when the object is new. */
   public List<FieldError> errors(JsonNode object, JsonNode old) {
     var errors = new ArrayList<FieldError>();
     check("", object, old, schema, new Findings(errors, new Budget(Budget.RULES)));

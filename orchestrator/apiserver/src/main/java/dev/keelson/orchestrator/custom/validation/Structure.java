@@ -158,7 +158,7 @@ final class Structure {
     keyword.forbidden("must be " + absent + " to be structural");
   }
 
-  /** What a combined schema constrains must be declared outside of it, or it would be pruned first. */
+  /** Requires that each field in a combined schema is also declared outside of it, or it would be pruned first. */
   private static void declared(JSONSchemaPropsField constraint, JSONSchemaPropsField schema) {
     if (!constraint.node().isObject()) {
       return;

@@ -13,13 +13,7 @@ public interface EventStream {
 
   void end();
 
-  /**
-   * Starts the response in the way that the client requests.
-   *
-   * @param form the encoding of events
-   * @param joined shares encoded events between watchers
-   * @param disconnected runs when the client has disconnected
-   */
+  /** Starts a streamed or WebSocket response. {@code disconnected} runs when the client has disconnected. */
   static EventStream open(ApiCall call, EventForm form, JoinedLines joined, Runnable disconnected) {
     if (TextSocket.isWanted(call.http())) {
       return new Messages(call.socket(disconnected), form);

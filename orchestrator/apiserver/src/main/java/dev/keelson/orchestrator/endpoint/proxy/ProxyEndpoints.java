@@ -83,10 +83,7 @@ public final class ProxyEndpoints {
     throw none(name.name());
   }
 
-  /**
-   * A user who may write endpoints can write any address into them, so the address must belong to a pod in the
-   * namespace.
-   */
+  /** Returns the first address that belongs to a pod in the namespace; users can write any address into Endpoints. */
   Optional<String> firstPod(List<EndpointAddress> addresses, String namespace) {
     for (var address : addresses) {
       var target = address.targetRef();

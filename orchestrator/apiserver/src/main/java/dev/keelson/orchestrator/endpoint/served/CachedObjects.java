@@ -19,8 +19,8 @@ public final class CachedObjects implements ObjectRegistry {
   private final Resource resource;
   private final WatchCache cache;
   /**
-   * The revisions of this server's latest writes, by a hash of the name. Without them, a client that writes twice would
-   * overtake the cache, and webhooks would be called for an attempt that cannot succeed.
+   * The revisions of this server's latest writes, by a hash of the name. Without them, a client's second write could
+   * start from a stale cached version, and webhooks would be called for an attempt that cannot succeed.
    */
   private final AtomicLongArray written = new AtomicLongArray(SLOTS);
 

@@ -90,10 +90,7 @@ public final class Selections {
     return entry -> labels.matches(entry.labels()) && matches(served, fields, reader, entry);
   }
 
-  /**
-   * An object that cannot be converted now counts as matching: sending it to the client fails too, and that ends the
-   * watch.
-   */
+  /** An object whose conversion fails counts as matching: sending it fails too, which ends the watch. */
   private static boolean matches(Served served, FieldSelector fields, FieldReader reader, Entry entry) {
     try {
       var values = served.versions().selectable(entry, reader);

@@ -43,7 +43,7 @@ public final class Applies {
     throw Refusals.badRequest("error decoding YAML: the body is not an object");
   }
 
-  /** Fields that do not exist cannot be owned, whatever the request's fieldValidation is. */
+  /** Rejects unknown fields regardless of fieldValidation, because they cannot be owned. */
   private static void refuseUndeclared(Served served, ObjectNode desired, Decoded decoded) {
     var fields = decoded.problems().stream().map(UNKNOWN::matcher).filter(Matcher::matches)
         .map(field -> "." + field.group(1) + ": field not declared in schema").toList();

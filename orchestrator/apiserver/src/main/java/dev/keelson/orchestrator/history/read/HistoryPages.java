@@ -123,7 +123,7 @@ public final class HistoryPages {
     call.replyBytes(200, "application/json", body);
   }
 
-  /** A client whose clock may be wrong names a period instead of a time. */
+  /** Returns the start time: {@code since}, or the server's time minus {@code seconds}, which avoids clock skew. */
   private long start(Query query) {
     var since = millis(query, "since");
     var seconds = query.number("seconds");

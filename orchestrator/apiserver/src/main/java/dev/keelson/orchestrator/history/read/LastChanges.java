@@ -26,7 +26,7 @@ public final class LastChanges {
   private static final Comparator<Entry> PREFERRED_LAST =
       Comparator.comparing(Changes::isByPerson).thenComparing(Changes.OLDEST_FIRST);
 
-  /** A missing ConfigMap matters more than the later restart that has revealed it. Deleted pods are replaced. */
+  /** Prefers a deletion, such as a ConfigMap's, to the later restart that reveals it; but not a pod's deletion. */
   private static final Comparator<Entry> AMONG_SUSPECTS = Comparator.comparing(Changes::isByPerson)
       .thenComparing(entry -> Changes.deletes(entry) && !entry.key().object().qualified().equals("pods"))
       .thenComparing(Changes.OLDEST_FIRST);
@@ -105,7 +105,7 @@ public final class LastChanges {
         }).findFirst().map(oldestFirst::get);
   }
 
-  /** Timestamps in objects have whole seconds, and those of creation and deletion are set before the record's time. */
+  /** Compares whole seconds, plus one for creations and deletions, whose timestamps precede the record's time. */
   private static boolean precedes(Entry entry, Instant began) {
     boolean stamped = entry.change().operation() == Operation.CREATE || Changes.requestsDeletion(entry);
     return entry.key().millis() / 1000 <= began.getEpochSecond() + (stamped ? 1 : 0);

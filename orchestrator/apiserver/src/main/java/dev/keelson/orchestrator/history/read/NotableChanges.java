@@ -106,7 +106,7 @@ final class NotableChanges {
     }
   }
 
-  /** {@link Visibility} needs the changes of namespaces. */
+  /** Whether to cache the change. Changes of namespaces always count, because {@link Visibility} needs them. */
   private static boolean isNotable(Entry entry) {
     var object = entry.key().object();
     var subresource = entry.change().author().subresource();

@@ -37,7 +37,7 @@ record PlannedStep(List<Version> changes, String apiVersion, Step step) {
     return new PlannedStep(changes, changes.getFirst().summary().version(), Step.none(reason));
   }
 
-  /** Clients skip a step with conflicts, so the objects that its object refers to must not be deleted either. */
+  /** Marks a deletion as conflicting if the object of a conflicting step, which clients skip, refers to its target. */
   static List<PlannedStep> keepingWhatIsNeeded(List<PlannedStep> plan) {
     var users = new HashMap<String, String>();
     plan.stream().filter(planned -> !planned.step.conflicts().isEmpty()).forEach(planned ->
@@ -82,7 +82,7 @@ record PlannedStep(List<Version> changes, String apiVersion, Step step) {
     return json;
   }
 
-  /** An update without managedFields keeps those of the object. */
+  /** Returns a copy in the served version, without managedFields, so that an update keeps the stored ones. */
   private ObjectNode served(ObjectNode object) {
     var copy = Metadata.shallowCopy(object);
     ApiObject.of(copy).editMetadata().removeManagedFields();

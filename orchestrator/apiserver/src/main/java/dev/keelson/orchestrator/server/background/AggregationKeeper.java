@@ -11,7 +11,7 @@ public record AggregationKeeper(Aggregator aggregator, Availability availability
   public static final String GROUP = "apiregistration.k8s.io";
   public static final String PLURAL = "apiservices";
 
-  /** A status change alone starts no check, or servers that disagree would check and write forever. */
+  /** Checks availability unless only the status changed; otherwise servers that disagree would write forever. */
   @Override
   public void put(ObjectNode service) {
     if (aggregator.put(APIService.of(service))) {

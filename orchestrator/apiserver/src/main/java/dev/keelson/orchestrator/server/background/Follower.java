@@ -178,7 +178,7 @@ public final class Follower implements AutoCloseable {
     }
   }
 
-  /** A failure with one object must not keep the observer from processing other and later objects. */
+  /** Calls the observer; logs a failure and returns false, so that other objects are still processed. */
   private static boolean deliver(String key, Runnable notification) {
     try {
       notification.run();

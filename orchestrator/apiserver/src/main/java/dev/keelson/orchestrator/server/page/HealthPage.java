@@ -39,7 +39,7 @@ public final class HealthPage implements Page {
     }
   }
 
-  /** The page /metrics/slis: the current result of each check of these pages. */
+  /** Returns the handler of /metrics/slis, which reports the current result of each check of these handlers. */
   public static Page indicators(List<HealthPage> pages) {
     var registry = new Registry(List.of(Family.labelled("kubernetes_healthcheck", Family.Kind.GAUGE,
         "[STABLE] Result of a health check: 1 if it passes, else 0.", () -> {

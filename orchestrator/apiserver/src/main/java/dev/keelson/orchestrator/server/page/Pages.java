@@ -25,25 +25,25 @@ public final class Pages {
   private final Set<String> unlisted = new HashSet<>();
   private Supplier<? extends Collection<String>> others = List::of;
 
-  /** Adds a page for exactly this path. */
+  /** Adds a handler for exactly this path. */
   public Pages add(String path, Page page) {
     pages.put(path, page);
     return this;
   }
 
-  /** Adds a page that may also be requested with a slash at the end, as those of go-restful's web services. */
+  /** Adds a handler whose path may also end with a slash, like those of go-restful's web services. */
   public Pages addService(String path, Page page) {
     withSlash.add(path);
     return add(path, page);
   }
 
-  /** Adds a page that also serves all paths below it. */
+  /** Adds a handler that also serves all paths below this one. */
   public Pages addTree(String path, Page page) {
     trees.add(path);
     return add(path, page);
   }
 
-  /** Adds a page that the index of paths does not show. */
+  /** Adds a handler that the index of paths does not show. */
   public Pages addUnlisted(String path, Page page) {
     unlisted.add(path);
     return add(path, page);

@@ -35,7 +35,7 @@ public final class ProgramRoutes {
     return this;
   }
 
-  /** Adds a route that every authenticated user reaches. The page must check the permissions for what it returns. */
+  /** Adds a route that every authenticated user reaches. Its handler must check permissions itself. */
   public ProgramRoutes addSelfAuthorizing(String method, String path, Page page) {
     return add(new Route(method, path, page, true));
   }

@@ -86,7 +86,7 @@ final class EtcdChannel implements AutoCloseable {
     }
   }
 
-  /** By default, gRPC waits up to two minutes between attempts to connect, also when the store is back. */
+  /** Resets gRPC's connect backoff, which can last two minutes even after the store is back. */
   private void reconnectSoon() {
     if (channel.getState(false) != ConnectivityState.TRANSIENT_FAILURE) {
       return;
