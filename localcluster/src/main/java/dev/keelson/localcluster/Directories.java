@@ -36,7 +36,7 @@ public final class Directories {
     return Optional.ofNullable(System.getenv("KEELSON_RUN")).filter(value -> !value.isEmpty()).map(Path::of);
   }
 
-  /** The cluster's name is derived from its directory, so every spelling must give the same path. */
+  /** Canonicalizes a path that need not exist, because the cluster's name is derived from its directory. */
   private static Path real(Path path) {
     var absolute = path.toAbsolutePath();
     try {

@@ -10,7 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** Chooses between the local cluster and the node of this machine. */
+/** Chooses where images go: the local cluster, or the node of this machine. */
 final class Targets {
   private Targets() {}
 

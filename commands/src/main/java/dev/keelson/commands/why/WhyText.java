@@ -22,9 +22,7 @@ final class WhyText {
     this.clusterFlags = clusterFlags;
   }
 
-  /**
-   * @param clusterFlags the flags that make a printed command act on the same cluster
-   */
+  /** {@code clusterFlags} make a printed command act on the same cluster. */
   static String of(WhyReport report, List<String> clusterFlags) {
     var out = new WhyText(clusterFlags);
     if (!report.texts("cluster").isEmpty()) {

@@ -77,7 +77,7 @@ public final class ApiRequests {
     return client.send(request(path).header("Accept", accept).build(), BodyHandlers.ofString()).body();
   }
 
-  /** A refused request only trains less, so the status does not matter. */
+  /** Ignores the status: a refused request only makes the AOT cache less complete. */
   private void write(String method, String path, String type, String body) throws IOException, InterruptedException {
     client.send(request(path).header("Content-Type", type).method(method, BodyPublishers.ofString(body)).build(),
         BodyHandlers.discarding());

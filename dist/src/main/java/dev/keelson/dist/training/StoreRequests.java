@@ -158,7 +158,7 @@ public final class StoreRequests {
     };
   }
 
-  /** On a busy machine, the cluster may lose its leader. A failed request only trains less. */
+  /** Tolerates failures, because a busy cluster may lose its leader. They only make the AOT cache less complete. */
   private void attempt(Runnable request) {
     try {
       if (failures.get() < FAILURES_MAX) {

@@ -205,7 +205,7 @@ final class Readiness implements AutoCloseable {
     }
   }
 
-  /** After a restart, a node is Ready in the API before its agent runs again. */
+  /** Whether the agent has renewed its Lease. After a restart, a Node is still Ready before its agent runs. */
   private boolean hasReported(String node) {
     return !executor.hasStarted(node) || find(Lease.TYPE, "kube-node-lease", node)
         .flatMap(lease -> lease.spec().renewTime()).filter(start::isBefore).isPresent();

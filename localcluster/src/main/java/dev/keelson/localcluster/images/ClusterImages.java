@@ -73,7 +73,7 @@ public record ClusterImages(
     report(await(names, ImageLoader.importLimit(entries.values().stream().mapToLong(SharedFile::size).sum())));
   }
 
-  /** The workspace is on the store's disk. */
+  /** Keeps the disk reserve, because the workspace is on the store's disk. */
   private void requireSpace() {
     try {
       DiskReserve.require(workspace, 1);

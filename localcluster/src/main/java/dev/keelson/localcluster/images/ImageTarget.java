@@ -50,7 +50,7 @@ public record ImageTarget(List<NodeImages> nodes, Mirror mirror, RegistryStorage
     }
   }
 
-  /** docker-registry does not know which registry a node meant to pull from. */
+  /** Omits the registry's host for docker-registry, which does not know which registry a node meant. */
   String repository(ImageName image) {
     return mirror == Mirror.DOCKER_REGISTRY ? image.repository() : Registry.loadedRepository(image);
   }

@@ -70,7 +70,7 @@ public record NodeImages(String name, Path data, Path directory, String log, Boo
     return result.map(_ -> true);
   }
 
-  /** The report has the paths that the agent sees, which differ in a node of the local cluster. */
+  /** Matches by file name, because the agent reports its own paths, which differ in a local cluster's node. */
   private Optional<JsonNode> result(Path archive) throws IOException {
     var status = Files.readAttributes(archive, "unix:size,ino,ctime");
     var stamp = status.get("size") + " " + status.get("ino") + " " + status.get("ctime");

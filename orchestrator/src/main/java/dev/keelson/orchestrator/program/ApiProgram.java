@@ -33,7 +33,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Runs an API server, from reading its keys to the exit code. The main thread runs it. The shutdown hook closes the
- * parts, unless {@code hasEnded} shows that the main thread does.
+ * parts, unless {@link #hasEnded} shows that the main thread does.
  */
 final class ApiProgram {
   private static final Logger LOG = LoggerFactory.getLogger(ApiProgram.class);

@@ -48,11 +48,7 @@ final class FrontProxyFlags {
       description = "Private key for --proxy-client-cert-file.")
   @Nullable Path key;
 
-  /**
-   * Rejects settings with which any user could impersonate any other.
-   *
-   * @throws IOException if every user's certificate would be accepted as a proxy's
-   */
+  /** Rejects settings that accept every user's certificate as a proxy's, which would allow any impersonation. */
   void check(ClusterKeys keys) throws IOException {
     boolean isShared = !Collections.disjoint(keys.clientAuthorities(), keys.frontProxy().callerAuthorities());
     if (isShared && headers().proxies().isEmpty()) {

@@ -35,7 +35,7 @@ record PeerKeys(Path directory) {
         "listen-peer-urls", url, "initial-advertise-peer-urls", url);
   }
 
-  /** Members of earlier releases began without TLS, and a cluster keeps the scheme of its URLs. */
+  /** Whether the member was created without peer TLS, as in earlier releases. A cluster keeps its URL scheme. */
   private boolean isPlain(Path dataDirectory) {
     var member = dataDirectory.resolve("member");
     boolean isLeftByFailedJoin = Files.exists(member.resolve("lock")) && !NewMember.exists(dataDirectory);
@@ -56,10 +56,7 @@ record PeerKeys(Path directory) {
     return secure && settings.member().peerTls().own().certificate().equals(certificate());
   }
 
-  /**
-   * Generates and renews the certificates for these settings; does nothing if the operator has configured some, or uses
-   * no TLS.
-   */
+  /** Generates and renews the certificates, unless the operator has configured some or uses no TLS. */
   void ensure(Settings settings) throws IOException {
     if (!areUsedBy(settings)) {
       return;

@@ -58,7 +58,7 @@ record ServerKeys(CommandSpec command, Settings settings, Path certDir) {
           try {
             reports.put(other.name(), member.reports().of(other, RESPONSE_MAX));
           } catch (IOException down) {
-            // It has no report.
+            // A member that is down is left out.
           }
         }, work -> Threads.start("member-report", work))).toList().forEach(CompletableFuture::join);
     return reports;

@@ -27,11 +27,7 @@ record StoreExposure(Settings settings) {
     return new Reservation(accepted ? List.of() : KUBERNETES_KEYS, new LocalClients(System.getenv()), true);
   }
 
-  /**
-   * The warnings for the log.
-   *
-   * @param accepted whether the operator has opened plain client URLs completely
-   */
+  /** {@code allowInsecure} is {@code --insecure-client-urls}. */
   List<String> warnings(boolean accepted) {
     var warnings = new ArrayList<String>();
     reached(settings.client().places(), false).ifPresent(plain -> warnings.add("--listen-client-urls has http://"

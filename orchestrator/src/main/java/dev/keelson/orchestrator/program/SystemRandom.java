@@ -6,7 +6,7 @@ import java.security.SecureRandom;
 import java.util.SplittableRandom;
 import java.util.UUID;
 
-/** The machine's source of random numbers. */
+/** Creates seeded random generators and leader election identities. Thread-safe. */
 final class SystemRandom {
   private static final SecureRandom SOURCE = new SecureRandom();
 

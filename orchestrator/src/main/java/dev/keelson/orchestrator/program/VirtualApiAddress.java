@@ -38,7 +38,7 @@ final class VirtualApiAddress {
     return checked;
   }
 
-  /** Takes part in the election of its holder until the result is closed. */
+  /** Takes part in the election of the address's holder until the result is closed. */
   AutoCloseable share(ApiServer server, Servers servers) throws InterruptedException {
     return addresses.share(address, own, server.client(User.SERVER), servers, SystemTime.CLOCK);
   }

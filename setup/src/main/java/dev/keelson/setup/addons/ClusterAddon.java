@@ -111,7 +111,7 @@ public final class ClusterAddon {
         .anyMatch(object -> !object.id().holdsData() && Applier.ofDirectory(client).owns(object.body()));
   }
 
-  /** Its namespace may still have the add-on's label, so --wipe would delete what runs from the file. */
+  /** Refuses an add-on that runs from a manifest file: --wipe could delete its still labelled namespace. */
   private void refuseIfFromDirectory(List<AddonObject> existing) {
     if (isFromDirectory(existing)) {
       throw new UserError("the add-on " + addon.name() + " runs from a file in a server's manifests directory; edit or"

@@ -40,7 +40,7 @@ public final class BackupCommand implements Callable<Integer> {
   @Spec
   private @Nullable CommandSpec spec;
 
-  /** The flags of the subcommands that change backups, and therefore exclude each other. */
+  /** The flags of the subcommands that change backups; only one of them runs at a time. */
   static final class Changing {
     @Option(names = "--timeout", paramLabel = "TIME", defaultValue = "30m", converter = DurationConverter.class,
         description = "How long to wait for a backup that is already running (default: ${DEFAULT-VALUE}).")

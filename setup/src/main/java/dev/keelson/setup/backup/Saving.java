@@ -76,7 +76,7 @@ final class Saving {
     return saver.lock(timeout);
   }
 
-  /** A server that confirms its quorum has applied every write that was acknowledged before. */
+  /** Waits until the server has applied all acknowledged writes, by a quorum read. Warns if that is impossible. */
   private void catchUp() {
     if (!ServerDirectory.read(data).isEmpty()) { // the kubeconfig of a witness leads to another member
       out.accept("This machine is a witness, so the servers may have newer data than it saves.");
@@ -103,7 +103,7 @@ final class Saving {
     return copy.open(new BackupState(data).scratch());
   }
 
-  /** Scripts take the last word for the file. */
+  /** The file must be the last word of the output, because scripts read it there. */
   private void report(Saver.Saved saved) {
     out.accept("To restore this backup, you need " + saved.manifest().protection() + "; keep it on another machine.");
     out.accept("Saved and read back revision " + saved.manifest().revision() + " (" + Inspecting.size(saved.bytes())

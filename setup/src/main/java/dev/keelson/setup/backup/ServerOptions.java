@@ -40,9 +40,7 @@ final class ServerOptions {
   @Mixin
   private BackupFlags targets = new BackupFlags();
 
-  /**
-   * @param kubeconfig the kubeconfig of the server's administrator
-   */
+  /** {@code kubeconfig} is that of the server's administrator. */
   record Server(ServerFiles files, BackupFlags targets, Optional<Path> log, Path kubeconfig) {}
 
   BackupFlags givenTargets() {

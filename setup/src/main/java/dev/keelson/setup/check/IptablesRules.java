@@ -22,9 +22,7 @@ final class IptablesRules {
   private final Map<String, List<Map<String, String>>> chains = new HashMap<>();
   private final Optional<String> address;
 
-  /**
-   * @param address this machine's address; a rule that accepts its network is assumed to accept the other machines
-   */
+  /** {@code address} is this machine's. A rule that accepts its network is assumed to accept the other machines. */
   IptablesRules(String listing, Optional<String> address) {
     this.address = address;
     for (var line : listing.lines().toList()) {

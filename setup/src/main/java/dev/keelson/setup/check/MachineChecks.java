@@ -50,7 +50,7 @@ public record MachineChecks(MachineLayout layout, Probe probe, Systemd systemd) 
     return findings;
   }
 
-  /** A check that cannot be made must neither hide the others nor stop an installation. */
+  /** Reports a check that throws as skipped, so that it neither hides the others nor stops an installation. */
   private List<Finding> attempt(Check check, Step step) throws InterruptedException {
     try {
       return step.run();

@@ -17,9 +17,7 @@ import java.util.stream.Stream;
 
 /** Checks that the ports on which the programs listen are free, or already theirs. */
 record Ports(Path root, Probe probe, Systemd systemd, Needs needs) {
-  /**
-   * @param flag the flag that changes the port; empty if the program also runs without the port
-   */
+  /** {@code flag} changes the port; it is empty if the program also runs without the port. */
   private record Listener(InetSocketAddress address, String flag) {}
 
   List<Finding> check() throws IOException, InterruptedException {
@@ -58,7 +56,7 @@ record Ports(Path root, Probe probe, Systemd systemd, Needs needs) {
     }
   }
 
-  /** Without systemd, the user starts the programs. */
+  /** Whether the port's owner is the configured program, which the user has started without systemd. */
   private boolean isOwn(Program program, String owner) {
     return needs.configured().contains(program) && owner.startsWith("keelson " + program.command());
   }
@@ -78,7 +76,7 @@ record Ports(Path root, Probe probe, Systemd systemd, Needs needs) {
         + ": stop that process, or choose another port with --" + listener.flag(), stop(owner, port));
   }
 
-  /** Only the main process of a service is stopped with its unit: any other may have been started from a login. */
+  /** Suggests stopping the unit only for a service's main process; any other may have been started from a login. */
   private String stop(String owner, int port) {
     var pid = owner.replaceFirst(".*\\(pid (\\d+)\\)", "$1");
     if (pid.equals(owner)) {
@@ -122,7 +120,7 @@ record Ports(Path root, Probe probe, Systemd systemd, Needs needs) {
     return listeners;
   }
 
-  /** The tunnel of an agent stays when the agent stops. A socket of the kernel has no process that could be named. */
+  /** Checks the tunnel's UDP port, unless an agent was set up before: its tunnel remains after it stops. */
   private Optional<Finding> tunnel() {
     return needs.tunnelPort().filter(port -> !needs.configured().contains(Program.AGENT)
         && Stream.of("proc/net/udp", "proc/net/udp6").flatMap(table -> SystemText.lines(root.resolve(table)).stream())

@@ -93,7 +93,7 @@ record Programs(Path root, Probe probe, Needs needs, Distribution distribution) 
     return findings;
   }
 
-  /** Debian 12 has 1.20. A build without a version reports 0.0. */
+  /** Warns of an old kubectl, such as Debian 12's 1.20. Ignores builds without a version, which report 0.0. */
   private Optional<Finding> oldKubectl() throws InterruptedException {
     if (!needs.mayServe()) {
       return Optional.empty();

@@ -64,7 +64,7 @@ final class Servers {
     return CompletableFuture.supplyAsync(check, work -> Threads.start("port-check", work));
   }
 
-  /** One server is enough to join, and to keep a node running. */
+  /** An unreachable server is an error only if none is reachable: one is enough to join and to keep running. */
   private Finding api(String url, Probe.Reach reach) {
     boolean fatal = reachable.isEmpty() && !needs.peers().verified();
     var subject = host(url) + ":" + port(url) + " (Kubernetes API) ";

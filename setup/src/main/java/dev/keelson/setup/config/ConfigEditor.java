@@ -69,7 +69,7 @@ final class ConfigEditor {
         return edited;
       }
     } catch (IOException _) {
-      // Handled below.
+      // Falls through to the rewrite.
     }
     // Lines cannot be inserted into JSON, or into YAML with braces or aliases. The settings and the comment lines stay.
     var rewritten = parse(file, file.source().lines().stream().filter(line -> line.startsWith("#")).toList());

@@ -70,7 +70,7 @@ public record DataGuard(Path config, Program program, Path data) {
                 + " here; on an only server, run \"keelson restore FILE\", or \"keelson reset\" to start again"));
   }
 
-  /** A directory that this user cannot read is left for the program to report. */
+  /** An unreadable directory counts as having data, so that the program itself reports the error. */
   private boolean hasData() {
     return (Files.exists(data) && !Files.isReadable(data))
         || (program == Program.SERVER ? NewMember.exists(data) : hasFingerprint() || Files.exists(data.resolve("pki")));

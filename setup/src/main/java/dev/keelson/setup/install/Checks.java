@@ -144,7 +144,7 @@ final class Checks {
     }
   }
 
-  /** A node with this machine's address is this machine, after a reset or a join that was killed. */
+  /** Refuses a name in use, unless that Node has this machine's address, as after a reset or a killed join. */
   private void nodeName() throws IOException {
     if (plan.cluster().isEmpty() || plan.files().nodeCredentials().isPresent()) {
       return;

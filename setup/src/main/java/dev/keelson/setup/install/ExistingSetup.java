@@ -95,7 +95,7 @@ final class ExistingSetup {
     return other;
   }
 
-  /** With another directory, a program would start empty and leave its data behind. */
+  /** Refuses a change of directories, after which a program would start empty and leave its data behind. */
   void checkDirectories(MachineFiles planned) throws IOException {
     if (files.hasMember() && !(files.serverData().equals(planned.serverData()) && files.pki().equals(planned.pki()))) {
       throw new UserError("the server's data and keys are in " + files.serverData() + " and " + files.pki()

@@ -68,7 +68,7 @@ record Identity(String name, String address, String advertised) {
     return IpSyntax.parse(address).map(IpSyntax::text).filter(own::contains).isPresent();
   }
 
-  /** The route to the cluster comes first: the default route of a virtual machine often leads to a private NAT. */
+  /** Prefers the route to the cluster, because the default route of a VM often leads to a private NAT. */
   static String detect(Host host, List<String> own, Optional<String> server) {
     var routed = server.flatMap(url -> host.addressTowards(Optional.of(URI.create(url).getHost())))
         .or(() -> host.addressTowards(Optional.empty()));

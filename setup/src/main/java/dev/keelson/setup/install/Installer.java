@@ -196,7 +196,7 @@ final class Installer {
     summarize(plan, true);
   }
 
-  /** Without systemd, the user starts the programs. */
+  /** Writes the files, and prints the commands with which the user starts the programs. */
   private void prepare(Plan plan) throws IOException, InterruptedException {
     boolean serverRuns = plan.role().isServer() && host.listener(plan.apiListener()).isPresent();
     replaceAndWrite(plan, !serverRuns);

@@ -29,7 +29,7 @@ final class LinuxHost extends LinuxProbe implements Host {
 
   private final long start = SystemTime.CLOCK.monotonicNanos();
 
-  /** Java's own method also resolves the name, which fails or takes long without DNS. */
+  /** Avoids InetAddress.getLocalHost, whose name lookup fails or is slow without DNS. */
   @Override
   public String hostName() throws IOException {
     return HostName.read();
@@ -73,7 +73,7 @@ final class LinuxHost extends LinuxProbe implements Host {
 
   @Override
   public void write(Path file, String text) throws IOException {
-    AtomicFile.writeSecret(Files.exists(file) ? file.toRealPath() : file, text); // a symbolic link stays one
+    AtomicFile.writeSecret(Files.exists(file) ? file.toRealPath() : file, text); // preserves a symlink
   }
 
   @Override

@@ -118,7 +118,7 @@ final class Planner {
     return Set.of(hasOtherKeys || !hasValidCertificate(files) ? Part.NODE_CREDENTIALS : Part.KNOWN_SERVERS);
   }
 
-  /** A restore may have gone back to the middle of a rotation of the CA. */
+  /** Whether the node's certificate and CAs fit the cluster, which may have been restored to mid-rotation. */
   private boolean isNodeAccepted(Cluster.Verified joined, MachineFiles files) throws IOException {
     return hasValidCertificate(files) && files.nodeCredentials()
         .filter(node -> node.authorities().containsAll(joined.authorities()) && joined.authorities().stream()

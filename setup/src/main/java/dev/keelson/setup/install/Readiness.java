@@ -40,9 +40,7 @@ final class Readiness {
     this.deadline = host.elapsed().plus(timeout);
   }
 
-  /**
-   * @param agentStart the start of the agent; earlier reports of the node come from a previous process
-   */
+  /** Ignores node reports from before {@code agentStart}, which come from a previous process. */
   void await(Instant agentStart) throws IOException, InterruptedException {
     var files = plan.files();
     var name = plan.identity().name();

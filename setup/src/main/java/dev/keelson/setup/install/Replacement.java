@@ -145,7 +145,7 @@ record Replacement(Set<Part> parts, Contents backup, Optional<String> source) {
     FileSync.sync(directory);
   }
 
-  /** A clock that was set back may repeat a name. */
+  /** Adds a number to a name that exists, as after the clock was set back. */
   private static Path create(Path parent, String name) throws IOException {
     var directory = parent.resolve(name);
     for (int number = 2; Files.exists(directory); number++) {

@@ -135,7 +135,7 @@ final class RestorePlanner implements AutoCloseable {
     return found(plan);
   }
 
-  /** The machine's Node shows that it is the same cluster if the CA was rotated since the backup. */
+  /** Whether the backup is of another cluster. After a CA rotation, this machine's Node shows that it is not. */
   private boolean isForeign(Map<String, String> keys) throws IOException {
     var trusted = new ArrayList<>(files.serverAuthorities());
     files.nodeCredentials().ifPresent(credentials -> trusted.addAll(credentials.authorities()));
@@ -240,9 +240,7 @@ final class RestorePlanner implements AutoCloseable {
     return plan;
   }
 
-  /**
-   * @param bytes the number of bytes that the step writes, or 0 if it is not known
-   */
+  /** {@code bytes} is how much the step writes, or 0 if that is not known. */
   private void stage(long bytes, Step step) throws IOException {
     Installer.createPrivate(files.serverData());
     var member = files.serverData().resolve("member");

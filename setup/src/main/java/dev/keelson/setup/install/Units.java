@@ -16,7 +16,7 @@ import java.util.Set;
 
 /** Starts the units of the programs, and notices when one fails. Only the command's thread uses it. */
 final class Units {
-  /** systemd restarts a program, and one failure may be chance. */
+  /** Tolerates one failure, which may be transient, because systemd restarts the program. */
   private static final int FAILURES_MAX = 2;
   /** Enough to reach back over the start of a restarted program. */
   private static final int LOG_LINES = 200;
@@ -107,7 +107,7 @@ final class Units {
     return lastMessage(systemd.lastLog(program.unit(), since, LOG_LINES), Set.of("error", "fatal"), true);
   }
 
-  /** Log lines are JSON. The launcher, Java and the command line print plain lines before they exit. */
+  /** Finds the last message of these levels in JSON log lines, or a plain line that was printed before an exit. */
   static Optional<String> lastMessage(List<String> lines, Set<String> levels, boolean orPlainLine) {
     var json = new ObjectMapper();
     Optional<String> plain = Optional.empty();

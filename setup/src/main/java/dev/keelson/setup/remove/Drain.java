@@ -78,7 +78,7 @@ final class Drain {
     });
   }
 
-  /** The pods of DaemonSets and static pods would come back at once; they are deleted with the node. */
+  /** Excludes DaemonSet pods and static pods, which would come back at once. They are deleted with the node. */
   private List<Pod> movable() {
     return podsOn(client, node).stream()
         .filter(pod -> !pod.metadata().annotations().containsKey("kubernetes.io/config.mirror")
@@ -93,7 +93,7 @@ final class Drain {
     return leaseSeconds > USUAL_LEASE_SECONDS ? Duration.ofSeconds(leaseSeconds).minus(SILENCE_MAX) : SILENCE_MAX;
   }
 
-  /** The age of the lease alone proves nothing, because it is measured with the clocks of two machines. */
+  /** Watches for Lease renewals. The Lease's age alone proves nothing, because it depends on two machines' clocks. */
   private boolean isDead(boolean serverIsSilent) {
     var now = clock.instant();
     var lease = client.find(Lease.TYPE, new ObjectKey(LEASES, node)).orElse(Lease.ABSENT).spec();

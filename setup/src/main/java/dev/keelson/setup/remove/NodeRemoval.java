@@ -21,7 +21,7 @@ final class NodeRemoval {
     client.deleteIfThere(Node.TYPE, ObjectKey.of(name), Deletion.usual().ifUid(node.uid()));
     deleteRemains(client, name);
     progress.accept("Deleted node " + name);
-    // Only their owners know whether the data is still needed, or will be copied off the disk.
+    // Keep the node's volumes: only their owners know whether the data is still needed.
     for (var volume : client.list(PersistentVolume.TYPE, Selection.ALL)) {
       var allowed = volume.spec().nodeAffinity().required().nodeSelectorTerms().stream()
           .flatMap(term -> Stream.concat(term.matchExpressions().stream(), term.matchFields().stream()))

@@ -95,7 +95,7 @@ final class ClusterCheck {
     }
   }
 
-  /** An earlier server has no such route, and a user who may see the status need not be allowed to read it. */
+  /** Ignores failures: older servers lack the route, and the user may not be allowed to read it. */
   private static void addUpgrade(Report report, Servers servers, String url) {
     var client = servers.client(url);
     servers.start(url, () -> UpgradeRoutes.decode(client.read(UpgradeRoutes.PATH)))

@@ -75,7 +75,7 @@ final class MachineParts {
     return newestFirst.lines().toList().reversed().stream().map(line -> line + "\n").collect(Collectors.joining());
   }
 
-  /** Audit events can contain Secrets. journald splits long ones, and the pieces have no form to recognize them by. */
+  /** Keeps only recognized log lines: audit events can contain Secrets, and journald splits them unrecognizably. */
   private static String logLines(String journal) {
     return journal.lines().map(line -> line + "\n")
         .filter(line -> line.equals(Part.CUT) || LOG_LINE.matcher(line).lookingAt())

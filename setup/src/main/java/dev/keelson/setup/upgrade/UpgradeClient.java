@@ -41,7 +41,7 @@ import java.util.function.Predicate;
 final class UpgradeClient {
   private static final Duration PAUSE = Duration.ofSeconds(1);
   private static final Duration REQUEST_MAX = Duration.ofMinutes(1);
-  /** A cluster's only server is silent until it has started, or has returned to its previous version. */
+  /** A cluster's only server does not respond until it has started, or has rolled back. */
   private static final Duration SILENCE_MAX = Duration.ofMinutes(30);
 
   private final Servers servers;

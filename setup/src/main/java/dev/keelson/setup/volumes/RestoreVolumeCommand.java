@@ -144,7 +144,7 @@ final class RestoreVolumeCommand implements Callable<Integer> {
     }
   }
 
-  /** This server's credentials must not go to the nodes of another cluster. */
+  /** Reads the S3 settings. Skips this server's file with --kubeconfig, to keep credentials from other clusters. */
   private S3Flags configured() {
     return Optional.ofNullable(config).or(() -> Optional.of(MachineLayout.SYSTEM.config())
             .filter(usual -> !requireNonNull(parent).namesCluster() && Files.isReadable(usual)))

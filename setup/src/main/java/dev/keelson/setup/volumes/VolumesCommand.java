@@ -155,7 +155,7 @@ public abstract class VolumesCommand implements Callable<Integer> {
     connect(work);
   }
 
-  /** A move takes long, so it is followed through any server that is left. */
+  /** Runs the work with a client that fails over between servers, because a move takes long. */
   void connect(Work work) throws IOException, InterruptedException {
     Logs.start("off", List.of(), false); // the API client logs its retries
     try (var servers = open(kubeconfig != null ? Target.Kubeconfigs.of(kubeconfig)

@@ -23,7 +23,7 @@ public final class AuditFlags {
   @Mixin
   WebhookFlags webhook = new WebhookFlags();
 
-  /** Half a configuration is refused: its administrator would believe that requests are recorded. */
+  /** Refuses a policy without a destination, and the reverse: the operator would believe that auditing is on. */
   public AuditSettings settings() throws IOException {
     var destinations = Stream.concat(log.destination().stream(), webhook.destination().stream()).toList();
     if (policy == null && !destinations.isEmpty()) {

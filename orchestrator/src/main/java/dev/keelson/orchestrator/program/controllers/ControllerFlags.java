@@ -31,7 +31,7 @@ public final class ControllerFlags {
       description = "Allocate a pod CIDR from --cluster-cidr to each node (default: ${DEFAULT-VALUE}).")
   boolean allocateNodeCidrs = true;
 
-  /** Users of K3s and MetalLB know such a pool. Without one, these services wait for another load balancer. */
+  /** Like the address pools of K3s and MetalLB. Without a pool, such Services wait for another load balancer. */
   @Option(names = "--load-balancer-pool", paramLabel = "RANGE", split = ",", converter = PoolConverter.class,
       description = "Unused IP addresses in the nodes' network for Services of type LoadBalancer, such as"
           + " 10.0.0.200-10.0.0.250 or 10.0.1.0/28. The nodes announce them (default: none, and such Services get no"

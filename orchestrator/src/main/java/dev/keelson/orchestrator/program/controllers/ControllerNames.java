@@ -7,10 +7,7 @@ import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * The names that {@code --controllers} takes: those of Kubernetes 1.32, with or without {@code -controller} at their
- * end, the older ones that it still takes, and a few of our own.
- */
+/** Normalizes the names in {@code --controllers}: Kubernetes 1.32's names, its older aliases, and Keelson's own. */
 final class ControllerNames {
   private static final Logger LOG = LoggerFactory.getLogger(ControllerNames.class);
 

@@ -58,7 +58,7 @@ public final class ControllerRoster {
         .filter(entry -> settings.wants(entry.name())).toList();
   }
 
-  /** Returns the workload controllers, in alphabetical order. */
+  /** In alphabetical order. */
   private List<Entry> all() {
     return List.of(
         new Entry("cronjob", "cronjob-controller", CronJobController::new),

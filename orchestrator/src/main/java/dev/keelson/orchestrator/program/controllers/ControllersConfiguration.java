@@ -6,10 +6,7 @@ import dev.keelson.base.GoDuration;
 import dev.keelson.orchestrator.client.election.ElectionTimes;
 import dev.keelson.orchestrator.object.ObjectKey;
 
-/**
- * What {@code /configz} of {@code keelson controllers} shows: the settings that it has of a
- * KubeControllerManagerConfiguration, with the names of kube-controller-manager's own fields.
- */
+/** Builds the {@code /configz} of {@code keelson controllers}, as a partial KubeControllerManagerConfiguration. */
 public final class ControllersConfiguration {
   private ControllersConfiguration() {}
 

@@ -18,7 +18,9 @@ import java.util.concurrent.Executor;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Authenticates and authorizes requests for the monitoring pages through the API server, each on its own thread. */
+/**
+ * Authenticates and authorizes requests for the monitoring endpoints through the API server, each on its own thread.
+ */
 final class MonitorAccess implements HttpHandler {
   private static final Logger LOG = LoggerFactory.getLogger(MonitorAccess.class);
 

@@ -29,7 +29,6 @@ public final class MonitorPages {
     this.zpages = zpages;
   }
 
-  /** Whether everybody may see a page, even without credentials. */
   static boolean isOpen(String path) {
     return HEALTH.contains(path);
   }
@@ -45,7 +44,6 @@ public final class MonitorPages {
     }
   }
 
-  /** Serves all pages, for authorized clients. */
   void answer(HttpCall call) {
     var accept = call.header("accept").orElse("");
     switch (call.path()) {

@@ -80,7 +80,6 @@ public final class KeyRotation {
     return EncryptionKeys.parse(text(SharedKeyFiles.read(certDir))).filter(EncryptionKeys::isRotating).isPresent();
   }
 
-  /** Counts the Secrets by the key that encrypts them. */
   Map<Prefix, Long> census() {
     var counts = new HashMap<Prefix, Long>();
     StoreScan.forEach(raw, SECRETS, stored -> counts.merge(Prefix.of(stored.value()), 1L, Long::sum));

@@ -37,9 +37,9 @@ final class FileDirectory {
 
   private static final Logger LOG = LoggerFactory.getLogger(FileDirectory.class);
   private static final Pattern NAME = Pattern.compile("\\.?([0-9a-f]{64})(\\.part)?");
-  /** Small enough for a slow line to deliver within a request's timeout, and for many nodes to fetch at once. */
+  /** Small enough for a slow link to deliver within a request's timeout, and for many nodes to fetch at once. */
   private static final int PIECE_BYTES = 500 << 10;
-  /** Any node can ask for a verification, which reads the whole file. */
+  /** The minimum time between verifications of a file: any node can request one, and it reads the whole file. */
   private static final Duration VERIFY_PERIOD = Duration.ofMinutes(10);
 
   private final String server;

@@ -82,7 +82,7 @@ public final class FileRoutes {
         .orElseThrow(() -> Refusals.badRequest("offset must be a position within the file"));
   }
 
-  /** A server without a copy relays the piece, because a node may be unable to reach the others. */
+  /** A server without a copy relays the chunk, because a node may be unable to reach the other servers. */
   private void read(ApiCall call, SharedFile file) throws IOException, InterruptedException {
     boolean isHere = own.has(file);
     if (!isHere && call.query().flag("local")) {

@@ -54,7 +54,7 @@ public record JoinDefaults(List<String> arguments, Map<String, String> environme
         ? url(place.secure() ? "https" : "http", address, place.address().getPort()) : place.url()).toList();
   }
 
-  /** A member listens on addresses, not on names. */
+  /** Replaces a host name with 0.0.0.0, because a member can only listen on IP addresses. */
   private static String bindable(String url) {
     var uri = URI.create(url);
     var host = uri.getHost();

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 record RepairPlan(List<LocalMember> members, Set<Long> healthy, List<Repair> repairs, int learnersMax, Instant now) {
   private static final Duration WINDOW = Duration.ofHours(24);
   private static final int REPAIRS_IN_WINDOW_MAX = 2;
-  /** A server that dies during its repair must not block the others for ever. */
+  /** How long an unfinished repair blocks other repairs; its server may have died. */
   private static final Duration TURN_MAX = Duration.ofHours(1);
 
   /** An allowed repair. It is stored before the member is removed, which distinguishes it from a manual removal. */

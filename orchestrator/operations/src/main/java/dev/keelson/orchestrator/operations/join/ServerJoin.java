@@ -102,7 +102,6 @@ public record ServerJoin(Optional<JoinTicket> ticket, Settings settings, Path ce
     return JoinedState.read(dataDirectory()).filter(state -> !state.promoted()).isPresent();
   }
 
-  /** Records that this server is a voting member. */
   public void promoted() throws IOException {
     var state = JoinedState.read(dataDirectory()).orElseThrow();
     new JoinedState(state.name(), state.peerUrls(), state.tlsNames(), true).write(dataDirectory());

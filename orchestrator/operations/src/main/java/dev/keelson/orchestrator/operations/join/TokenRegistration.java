@@ -33,8 +33,6 @@ public final class TokenRegistration {
   private final boolean hasNewKeys;
 
   /**
-   * Creates the registration for one server.
-   *
    * @param serverTokens empty if the server does not have the CA's key
    * @param hasNewKeys whether the server's keys have replaced the cluster's
    */

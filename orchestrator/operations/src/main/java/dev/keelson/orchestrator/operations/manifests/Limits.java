@@ -16,13 +16,13 @@ final class Limits {
 
   /** The time between scans. A file is read when two scans in a row have found it unchanged. */
   static final Duration SCAN_PERIOD = Duration.ofSeconds(1);
-  /** An editor removes a file for a moment while it saves, and an object may be on its way to another file. */
+  /** Pruning waits, because an editor briefly removes a file while saving, and an object may move to another file. */
   static final Duration PRUNE_DELAY = Duration.ofSeconds(5);
   /** The longest that pruning waits for another file that is being written. */
   static final Duration PRUNE_DELAY_MAX = Duration.ofMinutes(1);
   /** Failures are reported late, because the object may need a CRD or namespace that has only just been applied. */
   static final Duration REPORT_DELAY = Duration.ofSeconds(4);
-  /** After this time, a failure ends the turn of a file, so a webhook that times out delays the others only once. */
+  /** After this time, a failure postpones the rest of a file, so a webhook timeout delays other files only once. */
   static final Duration TURN = Duration.ofSeconds(5);
   static final Duration RETRY_DELAY_MAX = Duration.ofSeconds(30);
 

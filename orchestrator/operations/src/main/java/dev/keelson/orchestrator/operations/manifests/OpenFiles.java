@@ -28,7 +28,7 @@ final class OpenFiles {
           addFiles(process, writers);
         }
       } catch (IOException | DirectoryIteratorException unavailable) {
-        // The other safeguards remain.
+        // Ignored: a file must still be unchanged between two scans before it is read.
       }
     }
     return Optional.ofNullable(writers.get(file.toRealPath()));

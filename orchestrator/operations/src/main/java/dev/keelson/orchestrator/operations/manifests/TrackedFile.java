@@ -71,7 +71,7 @@ final class TrackedFile {
     return !isOlderThan(Limits.PRUNE_DELAY, now);
   }
 
-  /** A clock that was set back must not suspend the file. */
+  /** Uses the absolute difference, so that a clock that was set back does not delay the file. */
   private boolean isOlderThan(Duration age, Instant now) {
     return Duration.between(since, now).abs().compareTo(age) >= 0;
   }

@@ -36,8 +36,6 @@ public final class AccessFiles {
   record Digests(Map<String, Map<String, String>> servers) {}
 
   /**
-   * Compares nothing before {@link #start}.
-   *
    * @param files this server's files, by flag
    * @param servers the names of the current members
    */

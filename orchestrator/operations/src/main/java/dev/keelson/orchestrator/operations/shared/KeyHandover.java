@@ -57,9 +57,7 @@ public final class KeyHandover {
     Map<String, String> of(Map<String, String> files) throws IOException;
   }
 
-  /**
-   * @param sealed a {@link Changes}, encrypted once with each key of the CA
-   */
+  /** {@code sealed} holds a {@link Changes}, encrypted once with each key of the CA. */
   record Published(long generation, List<String> sealed) {}
 
   /** The last change of each file. A server skips changes that it has applied, so the operator's later edits stay. */
@@ -67,9 +65,7 @@ public final class KeyHandover {
 
   record Version(long generation, String text) {}
 
-  /**
-   * @param generations the generation that each server uses, by member ID in hexadecimal
-   */
+  /** The generation that each server uses, by member ID in hexadecimal. */
   record Reached(Map<String, Long> generations) {}
 
   /** {@code servers} lists all members of the store, including this server's {@code memberId}. */

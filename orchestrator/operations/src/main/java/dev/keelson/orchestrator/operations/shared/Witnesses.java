@@ -11,9 +11,7 @@ public final class Witnesses {
   private final StoredRecord<Recorded> record;
   private volatile List<String> known = List.of();
 
-  /**
-   * @param members IDs in hexadecimal; a removed member's ID stays until the next witness joins
-   */
+  /** Member IDs in hexadecimal. A removed member's ID stays until the next witness joins. */
   record Recorded(List<String> members) {}
 
   public Witnesses(ObjectStore store) {

@@ -25,7 +25,6 @@ public record ClusterMember(JsonNode entry) {
     return entry.path("witness").asBoolean() || report().path("witness").asBoolean();
   }
 
-  /** Whether it is neither a learner nor a witness. */
   public boolean isVotingServer() {
     return !isLearner() && !isWitness();
   }

@@ -12,7 +12,7 @@ import java.util.Set;
 public final class DiskShortage {
   private final LocalMembers members;
   private final ServerEvents events;
-  private Set<Long> aside = Set.of(); // the members that have stepped aside
+  private Set<Long> aside = Set.of(); // the members that have stopped serving because their disks are full
 
   private DiskShortage(LocalMembers members, ServerEvents events) {
     this.members = members;
@@ -33,7 +33,7 @@ public final class DiskShortage {
     });
   }
 
-  /** A server that has stepped aside cannot write, so the leader's server records that. */
+  /** Records an event for each newly suspended member, which cannot write one itself. Runs on the leader. */
   private void othersChanged(Set<Long> now) {
     var added = now.stream().filter(id -> !aside.contains(id)).toList();
     aside = now;

@@ -143,7 +143,7 @@ public final class MemberFindings {
     return "healthy";
   }
 
-  /** A member steps aside only while the others have a quorum. */
+  /** Whether this member has stopped serving for lack of disk space, which implies that the others have a quorum. */
   private boolean isOwnAside() {
     return own.path("steppedAside").asBoolean();
   }

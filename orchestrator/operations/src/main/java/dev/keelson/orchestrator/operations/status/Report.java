@@ -23,9 +23,8 @@ import java.util.stream.StreamSupport;
  * the request's thread uses an instance.
  */
 public final class Report {
-  /** Certificates are renewed with more than twice as much time left, so renewal has been failing by then. */
+  /** A certificate this close to expiry is a problem: renewal begins more than twice as early. */
   private static final Duration EXPIRY_MARGIN = Duration.ofDays(30);
-  /** More names would not fit on a line. */
   private static final int NAMED_MAX = 5;
 
   private final ObjectNode document = JsonNodeFactory.instance.objectNode();
@@ -55,7 +54,7 @@ public final class Report {
     return document.withArrayProperty(name);
   }
 
-  /** Problems that take the cluster down, or may have, are listed first. */
+  /** Adds a problem and lowers the health. DOWN and UNKNOWN problems are listed first. */
   public void problem(Health result, String sentence) {
     boolean isFirst = result == Health.DOWN || (result == Health.UNKNOWN && health != Health.DOWN);
     list("problems").insert(isFirst ? 0 : list("problems").size(), sentence);

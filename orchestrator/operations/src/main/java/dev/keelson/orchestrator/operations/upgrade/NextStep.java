@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 
 /** Computes the next state of an upgrade plan from what its machines report. Has no side effects. */
 final class NextStep {
-  /** Longer than a machine takes to install a package, wait for health in vain, and return. */
+  /** Longer than a machine takes to install a package, time out waiting to become healthy, and roll back. */
   static final Duration STEP_MAX = Duration.ofMinutes(30);
   /** An agent needs a moment to reconnect after its server has restarted. */
   static final Duration SILENCE_MAX = Duration.ofMinutes(1);
@@ -36,9 +36,7 @@ final class NextStep {
         .map(step -> quorum.successor(step.machine()).map(step::with).orElse(step)).toList(), plan.waitingFor());
   }
 
-  /**
-   * @param unchanged the time since the plan last changed
-   */
+  /** {@code unchanged} is the time since the plan last changed. */
   static Upgrade advance(Upgrade plan, List<Observation> observations, Quorum quorum, Duration unchanged) {
     var byMachine = observations.stream().collect(Collectors.toMap(Observation::machine, seen -> seen));
     var steps = new ArrayList<Step>();

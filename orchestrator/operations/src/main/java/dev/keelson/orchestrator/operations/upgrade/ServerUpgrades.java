@@ -37,9 +37,7 @@ public final class ServerUpgrades {
   private final StoredUpgrade stored;
   private final String self;
 
-  /**
-   * @param kubeconfig the administrator's kubeconfig
-   */
+  /** {@code kubeconfig} is the administrator's. */
   public ServerUpgrades(RunningMember member, Settings settings, Path kubeconfig) {
     this.member = member;
     this.settings = settings;

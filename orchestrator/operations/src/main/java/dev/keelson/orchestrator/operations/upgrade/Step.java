@@ -33,7 +33,7 @@ public record Step(Machine machine, String from, State state, String sha256, Str
     note = printable(note);
   }
 
-  /** Nodes choose these texts, which end up in the store and on terminals. */
+  /** Truncates and removes control characters, because nodes supply texts that reach the store and terminals. */
   static String printable(String text) {
     var cut = text.length() <= TEXT_MAX ? text
         : text.substring(0, TEXT_MAX / 2 - 3) + "..." + text.substring(text.length() - TEXT_MAX / 2);

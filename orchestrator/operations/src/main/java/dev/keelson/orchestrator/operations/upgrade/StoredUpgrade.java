@@ -22,7 +22,7 @@ final class StoredUpgrade {
     return record.read().map(this::plan);
   }
 
-  /** A restored cluster has a new id, and must not continue an upgrade that its backup contains. */
+  /** Treats the plan as cancelled in a restored cluster, which has a new ID and must not continue the upgrade. */
   private Upgrade plan(Entry entry) {
     return entry.cluster() == cluster ? entry.plan() : entry.plan().cancel();
   }

@@ -84,7 +84,7 @@ public final class UpgradeRoutes {
     reply(call, plan);
   }
 
-  /** A package runs as root on every machine, so a wildcard for URLs alone is not enough. */
+  /** Requires all permissions on all resources, not only on this URL, because a package runs as root everywhere. */
   private void requireAdministrator(User user) {
     if (!access.allows(Attributes.ofResource(user, "*", "*", "*", "", ""))) {
       throw new Refusal(Reason.FORBIDDEN, "an upgrade needs all permissions of the role cluster-admin, which user \""

@@ -181,7 +181,7 @@ public record Agents(RestClient client) {
     return new JobState(state.state(), printable(state.message()), results);
   }
 
-  /** Messages quote file names and the output of hooks, and end up in annotations and on terminals. */
+  /** Truncates and removes control characters: messages quote hook output, and reach annotations and terminals. */
   public static String printable(String text) {
     var cut = text.length() <= TEXT_MAX ? text
         : text.substring(0, TEXT_MAX / 2) + "..." + text.substring(text.length() - TEXT_MAX / 2);

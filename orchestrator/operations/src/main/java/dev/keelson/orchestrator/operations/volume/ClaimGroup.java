@@ -49,7 +49,7 @@ record ClaimGroup(List<PersistentVolume> volumes, List<Pod> pods) {
     return new ClaimGroup(volumes, pods.values().stream().map(pod -> successor(client, pod)).toList());
   }
 
-  /** A claim's author can name any volume, so the volume must refer to the claim too. */
+  /** Returns the claim's local volume only if it refers back to the claim, whose author can name any volume. */
   static Optional<PersistentVolume> localVolume(ApiClient client, PersistentVolumeClaim claim) {
     return Optional.of(claim.spec().volumeName()).filter(name -> !name.isEmpty())
         .flatMap(name -> client.find(PersistentVolume.TYPE, ObjectKey.of(name)))

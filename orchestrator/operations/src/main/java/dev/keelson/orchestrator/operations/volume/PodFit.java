@@ -100,7 +100,7 @@ final class PodFit {
     return fits;
   }
 
-  /** Tries the pods in any order, since one may need another beside it. */
+  /** Returns why a pod does not fit. Tries the pods in any order, because one may need another on the node. */
   private Optional<String> place(String node) {
     var left = new ArrayList<>(moving.stream().map(PodReader::read).toList());
     for (int round = 0; round < moving.size(); round++) {

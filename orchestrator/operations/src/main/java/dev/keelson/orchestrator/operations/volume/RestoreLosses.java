@@ -40,7 +40,7 @@ record RestoreLosses(Catalog catalog) {
     }
   }
 
-  /** Another node may have a directory of its own, which never had the snapshot. */
+  /** Whether the node's repository must have the snapshot. A local directory on another node never had it. */
   private static boolean mustHave(String node, Copy copy) {
     return copy.node().equals(node) || !copy.base().startsWith("/");
   }

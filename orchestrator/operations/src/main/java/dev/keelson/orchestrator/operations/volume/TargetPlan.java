@@ -26,14 +26,10 @@ import java.util.Set;
  * @param fit empty for a restore, for which {@link RestoreFit} decides
  */
 record TargetPlan(String source, long bytes, List<Pod> pods, Optional<PodFit> fit) {
-  /** These remain for a moment on a node that has become Ready. */
+  /** Ignored, because these taints remain briefly on a node that has become Ready. */
   private static final Set<String> READINESS_TAINTS = Set.of(Taints.NOT_READY, Taints.UNREACHABLE);
 
-  /**
-   * Returns the target.
-   *
-   * @param wanted empty for the node with the most room, other than the source
-   */
+  /** Returns the target. If {@code wanted} is empty, picks the node with the most free space, except the source. */
   String choose(List<Node> nodes, String wanted) throws IOException {
     var candidates = nodes.stream()
         .filter(node -> wanted.isEmpty() ? !node.name().equals(source) : node.name().equals(wanted))

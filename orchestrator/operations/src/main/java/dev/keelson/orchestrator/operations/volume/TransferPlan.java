@@ -96,7 +96,7 @@ record TransferPlan(TransferGroup group, boolean isSourceUp, boolean isClusterRe
     if (isSourceUp && !source.equals(target)) {
       tasks.add(new Run(source, Kind.SEAL));
     }
-    if (!transfer().work().equals(new Transfer.Adopt(""))) { // this one adopts the copy that SEAL would seal
+    if (!transfer().work().equals(new Transfer.Adopt(""))) { // Adopt("") uses the target's live copy: do not seal it
       tasks.add(new Run(target, Kind.SEAL));
     }
     tasks.add(new Run(target, Kind.FLUSH));

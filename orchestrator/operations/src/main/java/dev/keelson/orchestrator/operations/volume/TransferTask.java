@@ -2,7 +2,7 @@ package dev.keelson.orchestrator.operations.volume;
 
 import dev.keelson.orchestrator.volume.data.Job;
 
-/** A piece of the work of a transfer's phase. Each can be repeated. */
+/** An idempotent task within a phase of a transfer. */
 sealed interface TransferTask {
   record Run(String node, Job.Kind job) implements TransferTask {}
 

@@ -39,11 +39,7 @@ public record Transfers(RestClient client) {
   private static final int ID_BYTES = 8;
   private static final int TOKEN_BYTES = 32;
 
-  /**
-   * Starts to move a claim and the other local claims of its pods, and returns the names of their volumes.
-   *
-   * @param node empty to choose one
-   */
+  /** Starts moving a claim and its pods' other local claims, and returns their volumes. {@code node} may be empty. */
   public List<String> move(ObjectKey claim, String node) throws IOException, InterruptedException {
     var own = volumeOf(claim);
     var group = ClaimGroup.of(client, claim);

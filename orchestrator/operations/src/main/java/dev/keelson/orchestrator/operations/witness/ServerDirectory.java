@@ -23,9 +23,7 @@ public final class ServerDirectory {
   private final Set<LocalMember> answered = new HashSet<>();
   private Map<String, String> urls;
 
-  /**
-   * @param urls the API URLs, by member ID in hexadecimal
-   */
+  /** The API URLs, by member ID in hexadecimal. */
   record Recorded(Map<String, String> urls) {}
 
   /** @param query the URL that a member reports; empty if it is down or starting */

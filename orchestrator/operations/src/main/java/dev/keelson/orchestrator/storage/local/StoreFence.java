@@ -29,9 +29,7 @@ public final class StoreFence implements Fence {
   /** @param lost set when a write was rejected */
   record Token(String key, long revision, AtomicBoolean lost) {}
 
-  /**
-   * @param identity the value stored in the key, for information only
-   */
+  /** {@code identity} is stored in the key, for information only. */
   public StoreFence(ObjectStore store, String lease, String identity) {
     this.store = store;
     this.key = PREFIX + lease;

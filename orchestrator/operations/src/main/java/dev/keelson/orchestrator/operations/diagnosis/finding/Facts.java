@@ -36,7 +36,7 @@ public final class Facts {
   private static final String CERTIFICATE = "tls.crt";
   private static final List<ObjectType<?>> CONTROLLERS = List.of(ReplicaSet.TYPE, Deployment.TYPE, StatefulSet.TYPE,
       DaemonSet.TYPE, Job.TYPE, CronJob.TYPE, ReplicationController.TYPE);
-  /** Owner references may form a cycle. */
+  /** Limits the owner chain, because owner references may form a cycle. */
   private static final int OWNERS_MAX = 4;
 
   private final Source source;

@@ -34,7 +34,7 @@ final class Findings {
   void add(Finding finding, List<Ref> owners) {
     boolean pending = finding.isPending(now);
     var key = new Key(finding.object(), finding.code(), finding.problem().variant(), finding.severity(), pending);
-    // Errors have room of their own, so that a large rollout cannot crowd them out.
+    // Half of the groups are reserved for errors, so that a large rollout cannot crowd them out.
     int room = pending || finding.severity() == Finding.Severity.WARNING ? GROUPS_MAX / 2 : GROUPS_MAX;
     if (groups.size() < room || groups.containsKey(key)) {
       groups.computeIfAbsent(key, _ -> new FindingGroup(finding, pending)).add(finding, owners);

@@ -9,7 +9,7 @@ import java.time.Instant;
 
 /** Helps checks with references to other objects, which may be missing. */
 public final class References {
-  /** The objects of one manifest are created one after the other, in any order. */
+  /** How long a referenced object may be missing, because a manifest's objects are created in any order. */
   public static final Duration GRACE = Duration.ofSeconds(10);
 
   private References() {}

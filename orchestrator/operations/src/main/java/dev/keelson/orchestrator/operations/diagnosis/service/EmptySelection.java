@@ -59,7 +59,7 @@ record EmptySelection(Service service, Facts facts) {
             && !facts.topOwner(ReplicaSet.TYPE, each).is(Deployment.TYPE));
   }
 
-  /** The workload usually has the name of its Service, which saves reading all others. */
+  /** Tries the workload with the Service's name first, which usually saves reading all others. */
   private <T extends ApiObject> boolean any(ObjectType<T> type, Predicate<T> test) {
     return facts.find(type, service.namespace(), service.name()).filter(test).isPresent()
         || facts.list(type, service.namespace()).orElse(List.of()).stream().anyMatch(test);

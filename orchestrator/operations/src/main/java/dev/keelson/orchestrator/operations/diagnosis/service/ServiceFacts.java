@@ -34,7 +34,6 @@ public record ServiceFacts(Service service, Optional<List<Pod>> pods, Optional<L
   public record NamespaceFacts(
       String name, Optional<Map<String, String>> labels, Optional<List<NetworkPolicy>> policies) {}
 
-  /** A client pod. */
   public record Source(Pod pod, NamespaceFacts namespace) {}
 
   /** {@code client} has the user's permissions. */

@@ -101,7 +101,7 @@ final class Crashes {
             container.title() + " was stopped because its postStart hook failed.", "Correct the hook"));
   }
 
-  /** Nodes drop frequent events, so an older one counts too if the exit code shows that the container was stopped. */
+  /** Whether the event caused the exit. Nodes drop repeated events, so an old one counts if the exit code fits. */
   static boolean explainsExit(Event stop, ExaminedContainer container) {
     return isDuringLastRun(stop, container) || Set.of(0, 137, 143).contains(container.lastExit().exitCode());
   }

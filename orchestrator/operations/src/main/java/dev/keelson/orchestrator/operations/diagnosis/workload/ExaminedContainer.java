@@ -11,7 +11,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 
-/** An init or app container, with the status that its node has reported. */
+/** An init or app container of the pod {@code in}, with the status that its node has reported. */
 record ExaminedContainer(ExaminedPod in, Container spec, ContainerStatus status) {
   /** Names the container, capitalized for the start of a sentence. */
   String title() {

@@ -4,7 +4,7 @@ import java.time.Duration;
 
 /** The grace periods during which a state counts as normal progress and is not reported. */
 final class Grace {
-  /** The objects of one manifest are not created at the same instant. */
+  /** The wait for the other objects of a manifest to be created. */
   static final Duration APPLY = Duration.ofSeconds(5);
   /** The wait for a step that often succeeds at the next attempt. */
   static final Duration RETRY = Duration.ofSeconds(30);

@@ -47,7 +47,7 @@ final class PodCheck {
     return WORKLOADS.contains(References.controller(pod).kind());
   }
 
-  /** The needs of a workload's running pods are checked once, in its template. */
+  /** Empty for a workload's pods, whose dependencies are checked once, in the template. */
   private static List<Need> ownNeeds(Pod pod) {
     return hasWorkload(pod) || pod.spec().restartPolicy() == RestartPolicy.NEVER ? List.of() : Needs.toStart(pod);
   }
@@ -64,7 +64,7 @@ final class PodCheck {
         .since(deadline).pendingUntil(deadline.plus(Grace.UNEXPLAINED)).suspecting(examined.ref()).consequenceOf(node));
   }
 
-  /** A Job reports its own failed pods. Other workloads replace them, which would hide evictions and rejections. */
+  /** Reports evicted and rejected pods, which their replacements would hide. A Job reports its own failed pods. */
   private static List<Finding> replaced(Pod pod, Facts facts) {
     var status = pod.status();
     boolean refused = status.reason().equals("Evicted")

@@ -9,7 +9,7 @@ import java.util.Optional;
 
 /** Diagnoses failing probes. */
 final class Probes {
-  /** Keeps the product of two arbitrary settings within the range of an instant. */
+  /** Caps periodSeconds times failureThreshold, so that adding it to an Instant cannot overflow. */
   private static final long ALLOWANCE_SECONDS_MAX = Integer.MAX_VALUE;
 
   private Probes() {}

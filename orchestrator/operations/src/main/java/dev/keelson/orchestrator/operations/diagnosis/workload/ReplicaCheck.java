@@ -117,7 +117,7 @@ record ReplicaCheck(Ref ref, Replicas workload, Facts facts) {
     return facts.select(Pod.TYPE, ref.namespace(), workload.selector()).orElse(List.of());
   }
 
-  /** Such a pod always has a finding of its own. */
+  /** An unready pod always has a finding of its own. */
   private static boolean isUnready(Pod pod) {
     return !pod.isDeleting() && !PodPhases.isEnded(pod) && !pod.status().isTrue("Ready");
   }

@@ -115,7 +115,7 @@ public final class MissingVolumes {
     return Optional.empty();
   }
 
-  /** A new node is Ready shortly before it has its serving certificate and has reported its room. */
+  /** Lists the nodes to wait for. A new one is Ready before it has its serving certificate and reports free space. */
   private List<String> awaited(List<LocalClaim> claims, Holdings holdings) {
     var nodes = client.list(Node.TYPE, Selection.ALL, node -> node.editStatus().removeImages());
     if (claims.stream().allMatch(holdings::has)) {

@@ -4,7 +4,7 @@ import dev.keelson.orchestrator.volume.data.NodeCopy;
 import java.util.List;
 import java.util.Locale;
 
-/** A copy of a volume, and the node that has it. Agents of 0.2.0 report no path for a live one. */
+/** A copy of a volume, and the node that has it. Agents of 0.2.0 report no path for a copy in use. */
 public record PlacedCopy(String node, NodeCopy copy) {
   private static final List<String> UNITS = List.of("KiB", "MiB", "GiB", "TiB");
 

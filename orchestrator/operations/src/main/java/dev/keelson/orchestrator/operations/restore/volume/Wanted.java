@@ -4,7 +4,6 @@ import java.time.Instant;
 
 /** The backup of a claim that a user asks for. */
 public sealed interface Wanted {
-  /** The newest backup, which is the default. */
   record Newest() implements Wanted {}
 
   /** The newest backup up to a time, by the clock of the server that saved it. */
