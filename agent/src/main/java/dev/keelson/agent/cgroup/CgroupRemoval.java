@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 
 /** Removes the control groups of pods from every hierarchy, including those that only the container runtime uses. */
 public final class CgroupRemoval {
-  /** A group is busy for a moment after its last process was killed. */
+  /** Retries a removal, because a cgroup stays busy briefly after its last process was killed. */
   private static final Wait WHILE_BUSY = Wait.atMost(Duration.ofSeconds(5)).every(Duration.ofMillis(50));
 
   private final List<Path> hierarchies;

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** The cgroup hierarchy. Paths are relative to its mount point, such as {@code kubepods/burstable}. */
+/** The cgroup hierarchy. Paths are relative to its mount point, such as {@code kubepods/burstable}. Thread-safe. */
 sealed interface GroupTree extends GroupWriter permits SplitTree, UnifiedTree {
   boolean exists(String path);
 

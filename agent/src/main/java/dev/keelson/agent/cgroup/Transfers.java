@@ -1,4 +1,4 @@
 package dev.keelson.agent.cgroup;
 
-/** Bytes that a control group has read from disks and written to them since it was created. */
+/** The disk I/O of a cgroup since its creation, in bytes and operations. */
 public record Transfers(long readBytes, long writtenBytes, long reads, long writes) {}

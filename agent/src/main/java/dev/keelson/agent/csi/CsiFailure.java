@@ -12,7 +12,7 @@ public final class CsiFailure extends Exception {
   private static final Set<Code> UNCERTAIN =
       Set.of(Code.CANCELLED, Code.DEADLINE_EXCEEDED, Code.UNAVAILABLE, Code.RESOURCE_EXHAUSTED, Code.ABORTED);
 
-  /** A driver's message may have any length. */
+  /** Longer messages from a driver are truncated. */
   private static final int CHARS_MAX = 1_500;
 
   private final Code code;

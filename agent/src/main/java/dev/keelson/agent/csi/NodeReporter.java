@@ -32,7 +32,7 @@ final class NodeReporter implements AutoCloseable {
   /** How long after the agent's start a driver that the CSINode lists may take to register again. */
   private static final Duration START_GRACE = Duration.ofSeconds(30);
 
-  /** An exiting agent deregisters all drivers. It is gone before this delay is over, so their entries stay. */
+  /** Delays removing a driver's entry, so that an exiting agent, which deregisters all drivers, removes none. */
   private static final Duration REMOVAL_DELAY = Duration.ofSeconds(1);
 
   private enum Subject { DRIVERS, VOLUMES }

@@ -13,11 +13,7 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Records that survive a power cut, in one JSON file each. Only one thread at a time may change a record.
- *
- * @param directory created with the first record
- */
+/** Stores records durably, one JSON file each; creates the directory on demand. One writer at a time per record. */
 public record CheckpointFiles<T>(Path directory, Class<T> type) {
   private static final Logger LOG = LoggerFactory.getLogger(CheckpointFiles.class);
   private static final String SUFFIX = ".json";

@@ -5,11 +5,7 @@ import dev.keelson.orchestrator.value.Quantity;
 import java.math.BigDecimal;
 import java.util.Optional;
 
-/**
- * An amount of a resource: a quantity, or a percentage of the capacity.
- *
- * @param percent 0 if {@code quantity} applies
- */
+/** An amount of a resource: {@code percent} of the capacity or, if that is 0, {@code quantity}. */
 public record Amount(Quantity quantity, BigDecimal percent) {
   static final Amount ZERO = new Amount(Quantity.ZERO, BigDecimal.ZERO);
 

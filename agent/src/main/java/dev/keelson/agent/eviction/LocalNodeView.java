@@ -34,7 +34,7 @@ public record LocalNodeView(Gauge gauge, PodCgroups cgroups, DiskUsage disk, Gar
     Supplier<Collection<Pod>> running) implements NodeView {
   private static final Logger LOG = LoggerFactory.getLogger(LocalNodeView.class);
 
-  /** The memory limit of all pods' cgroup can leave less available than the machine does. */
+  /** For memory, reports what is left in the cgroup of all pods if that is less than the machine has available. */
   @Override
   public Map<Resource, Capacity> capacities() throws IOException {
     var capacities = gauge.read();

@@ -62,7 +62,7 @@ final class PodEviction {
     this.policy = policy;
     this.reclaiming = reclaiming;
     this.pressureTracker = new PressureTracker(policy);
-    // An alert on the rate would miss the first eviction if its series began with 1.
+    // Starts each counter at 0, so that an alert on its rate sees the first eviction.
     Stream.concat(Threshold.SIGNALS.keySet().stream(), Stream.of(POD_LIMIT, CONTAINER_LIMIT, VOLUME_LIMIT))
         .forEach(evicted::of);
   }

@@ -25,7 +25,7 @@ final class PressureTracker {
 
   PressureTracker(EvictionPolicy policy) {
     this.transition = policy.transition();
-    // Memory cannot wait, because the kernel would kill processes of its own choice.
+    // Sorts memory first, to act before the kernel's OOM killer does.
     this.thresholds = policy.thresholds().stream().sorted(Comparator.comparing(Threshold::resource)).toList();
   }
 

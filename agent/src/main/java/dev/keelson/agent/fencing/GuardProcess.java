@@ -39,7 +39,7 @@ public final class GuardProcess implements Guard {
   private static final Duration RESPONSE_MAX = Duration.ofSeconds(3);
   private static final Duration START_MAX = Duration.ofSeconds(10);
 
-  /** The rest of the margin is for clocks that differ in rate. */
+  /** One second less than the margin, to allow for clock drift. */
   private static final Duration WATCHDOG_TIMEOUT = Fencing.MARGIN.minusSeconds(1);
 
   private final Path program;

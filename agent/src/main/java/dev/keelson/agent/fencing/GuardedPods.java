@@ -73,7 +73,7 @@ final class GuardedPods {
     action.run();
   }
 
-  /** A previous agent that has left no directory did not support fencing, so its pods are unknown. */
+  /** Restores the recorded pods. Without the directory, the previous agent had no fencing, so its pods are unknown. */
   Optional<String> resume(boolean nodeHasPods) throws IOException {
     FencedPod.readAll(directory).forEach(pod -> pods.put(pod.uid(), pod));
     guardRuns = !pods.isEmpty();
@@ -154,7 +154,7 @@ final class GuardedPods {
     return true;
   }
 
-  /** The servers may still rely on the last renewal, so the agent stands in for the guard. */
+  /** Kills expired pods in place of the guard, because the servers may still rely on the last renewal. */
   private void guardFailed(String cause) {
     boolean first = guardProblem.isEmpty();
     setGuardProblem(Optional.of(cause).filter(_ -> !pods.isEmpty()));

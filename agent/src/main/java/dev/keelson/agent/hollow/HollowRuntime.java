@@ -39,7 +39,7 @@ final class HollowRuntime implements PodRuntime<HollowPod> {
 
   /** An object that was created just before the pod may appear in the watch just after it. */
   private static final Duration WATCH_LAG = Duration.ofMillis(100);
-  /** Kubelet waits longer each time, which would save nothing here. */
+  /** A fixed delay; kubelet's back-off would save nothing here. */
   private static final Duration VOLUMES_RETRY = Duration.ofSeconds(1);
 
   private final Map<String, HollowNode> nodes;

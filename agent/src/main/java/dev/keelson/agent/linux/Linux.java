@@ -5,7 +5,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 
-/** System calls that Java has no API for. Each throws {@link LinuxFailure} when the kernel returns an error. */
+/** System calls that Java has no API for. Thread-safe. Each throws {@link LinuxFailure} on a kernel error. */
 public interface Linux {
   /** Mounts a tmpfs; {@code options} are the kernel's, such as {@code size=1048576}. */
   void mountMemory(Path directory, String options) throws IOException;

@@ -63,7 +63,7 @@ public final class NetworkNamespace implements AutoCloseable {
     });
   }
 
-  /** The namespace is a property of a kernel thread, so no other task may ever run on that thread. */
+  /** Runs the work on a new platform thread, which is never reused because it stays in the namespace. */
   private static <T> T onOwnThread(Work<T> work) throws IOException {
     var result = new CompletableFuture<T>();
     var thread = Threads.startPlatform("network namespace", () -> {

@@ -17,7 +17,7 @@ final class Umount {
 
   private Umount() {}
 
-  /** Returns false if the program is missing or fails, which it does for a name that is not text. */
+  /** Returns false if {@code umount} is missing or fails, as it does for a path with invalid encoding. */
   static boolean lazily(Path target, Linux linux) throws IOException {
     long before = count(target, linux);
     Process process;

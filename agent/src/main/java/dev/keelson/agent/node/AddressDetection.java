@@ -84,7 +84,7 @@ public final class AddressDetection implements AutoCloseable {
     return found;
   }
 
-  /** The agent must also start on a full disk. */
+  /** Only logs a failure, because the agent must also start on a full disk. */
   private static void record(Path marker, boolean isFallback) {
     try {
       if (isFallback) {

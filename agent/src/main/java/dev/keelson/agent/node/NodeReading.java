@@ -14,7 +14,7 @@ import java.util.Set;
  */
 record NodeReading(
     List<String> problems, Optional<List<String>> failures, Set<Pressure> pressures, List<NodeImage> images) {
-  /** Schedulers prefer nodes that have large images (kubelet's nodeStatusMaxImages). */
+  /** Kubelet's nodeStatusMaxImages. The largest images are reported, because they matter most to the scheduler. */
   private static final int IMAGES_MAX = 50;
 
   /** The most names that are reported for one image. */

@@ -30,7 +30,7 @@ public record PeerProbes(String self, Supplier<List<Node>> nodes,
     return result == Reachability.SILENT && isIsolated(others, name) ? Reachability.UNKNOWN : result;
   }
 
-  /** A firewall may admit only servers to the agents' port. Then every node is silent from here. */
+  /** Whether no other Ready node responds either, as when a firewall admits only servers to the agents' port. */
   private boolean isIsolated(List<Node> others, String target) {
     return others.stream().filter(node -> !node.name().equals(target) && node.status().isTrue("Ready"))
         .limit(CONTROLS_MAX).noneMatch(node -> connect(node) == Reachability.ANSWERS);

@@ -43,7 +43,7 @@ public final class ReportedResources {
     return own.entrySet().stream().allMatch(each -> has(stored, each.getKey(), each.getValue()));
   }
 
-  /** The API writes quantities in their canonical form. */
+  /** Compares by value, because the API rewrites quantities in their canonical form. */
   private static boolean has(MapView<Quantity> stored, String name, String amount) {
     return stored.containsKey(name) && Quantity.parse(amount).compareTo(stored.getOrZero(name)) == 0;
   }

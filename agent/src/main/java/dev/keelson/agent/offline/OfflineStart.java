@@ -113,7 +113,7 @@ public final class OfflineStart implements AutoCloseable {
     return true;
   }
 
-  /** A machine that was removed never registers, so no list from the API would stop its pods. */
+  /** Drops the saved pods. A removed machine never registers, so no list from the API would stop them. */
   private synchronized void forgetPods() {
     if (!replay.isOnline()) {
       LOG.info("Node {} was deleted while this agent was away; discarding its saved pods", saved.nodeName());

@@ -74,7 +74,7 @@ final class OfflineView {
         .filter(object -> namespace.isEmpty() || ApiObject.of(object).namespace().equals(namespace)).toList();
   }
 
-  /** An object that was never read is not reported as missing, or a pod would start without an optional Secret. */
+  /** Throws Unreachable for an object that was never read; NotFound would start a pod without its optional Secret. */
   ObjectNode get(ResourceType type, SavedKey key) {
     if (!saved.knows(key) && !saved.knows(SavedKey.listOf(type))) {
       throw unknown(type);

@@ -96,7 +96,7 @@ record SavingClient(ApiClient api, SavedObjects saved, Replay replay) implements
     }
   }
 
-  /** A saved token may have expired, but its pod only needs the file to start, and cannot reach the API. */
+  /** Saves tokens, and serves them offline even if expired: the pod only needs the file, and cannot reach the API. */
   @Override
   public ObjectNode post(ResourceType type, ObjectKey key, String subresource, ObjectNode body) {
     if (!subresource.equals("token")) {

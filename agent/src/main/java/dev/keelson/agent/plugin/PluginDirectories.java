@@ -15,11 +15,7 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/**
- * The directories that the manifests of plugins mount from the node.
- *
- * @param kubelet kubelet's root directory, which these manifests name
- */
+/** The directories below kubelet's root directory that the manifests of plugins mount from the node. */
 public record PluginDirectories(Path kubelet) {
   public static final PluginDirectories HERE = new PluginDirectories(Path.of("/var/lib/kubelet"));
 

@@ -50,7 +50,7 @@ final class PluginSocket implements Task {
     return Next.after(RETRY.after(failures));
   }
 
-  /** A plugin that is killed leaves its socket behind, so only the connection shows that it is gone. */
+  /** Registers the plugin until its connection closes. The socket file is no sign of life: it outlasts a kill. */
   private void follow(UnixChannel channel) throws InterruptedException {
     var info = channel.call(RegistrationGrpc.getGetInfoMethod(), InfoRequest.getDefaultInstance(), CALL_MAX);
     var plugin = new Plugin(socket, info.getName(), endpoint(info), info.getSupportedVersionsList());

@@ -92,7 +92,7 @@ public record PodsMount(Linux linux, PluginDirectories directories, Path changes
     }
   }
 
-  /** systemd shares all mounts, other init systems do not. A bind mount onto itself would hide the pods' mounts. */
+  /** Makes the directory's mount shared, as systemd does. A bind mount onto itself would hide the pods' mounts. */
   private void share(Path directory) throws IOException {
     var holder = linux.mounts().stream().filter(mount -> directory.startsWith(mount.target()))
         .reduce((earlier, later) -> later.target().startsWith(earlier.target()) ? later : earlier)

@@ -111,7 +111,7 @@ public final class PodMachine {
     }
   }
 
-  /** Only a signal leads to RecreatingSandbox or Restarting, so the loop terminates. */
+  /** Advances until the stage is stable. That terminates, because only a signal leads back to an earlier stage. */
   private static Step settle(MutableRun mutableRun) {
     Stage before;
     do {

@@ -62,7 +62,7 @@ final class PodTermination {
     return run.ended(Termination.of(end, live.startedAt(), mutableRun.now, id));
   }
 
-  /** A container that failed a probe has failed, even if it then exits with code 0. */
+  /** Returns the restart action after a failed probe, which counts as a failure even with exit code 0. */
   private static RestartAction afterProbe(MutableRun mutableRun, ContainerRun run, int exitCode) {
     return run.spec().rule(exitCode).orElse(isRetried(mutableRun, run) ? RestartAction.RESTART : RestartAction.NONE);
   }

@@ -50,7 +50,7 @@ final class Progress {
     }
   }
 
-  /** A running main container proves that the init containers have completed. They must not run again beside it. */
+  /** Whether a main container is already running, so that this init container has completed and must not run again. */
   static boolean hasCompletedEarlier(MutableRun mutableRun, ContainerRun run) {
     return run.is(ContainerRole.INIT) && mutableRun.stage instanceof Initializing(var found)
         && !found.contains(run.name())

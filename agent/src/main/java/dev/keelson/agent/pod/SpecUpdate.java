@@ -61,7 +61,7 @@ final class SpecUpdate {
         asked -> mutableRun.container(container).ifPresent(run -> apply(mutableRun, run, asked)));
   }
 
-  /** The pod's image may have been changed while no agent was running. */
+  /** Restarts a running container whose image was changed while no agent was running. */
   static void imageFound(MutableRun mutableRun, Signal.ImageFound found) {
     mutableRun.container(found.container())
         .filter(run -> run.state() instanceof Running && !run.spec().image().equals(found.image()))

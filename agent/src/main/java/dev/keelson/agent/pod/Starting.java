@@ -53,7 +53,7 @@ final class Starting {
     });
   }
 
-  /** The runtime no longer has the container, so its id and its real times are unknown. */
+  /** Marks an init container as completed. The runtime no longer has it, so its id and times are unknown. */
   private static void markCompleted(MutableRun mutableRun, ContainerRun run) {
     var now = mutableRun.now;
     mutableRun.put(run.began(new Running(now, true, true), new Instance("", run.spec().image(), ""))
@@ -153,7 +153,7 @@ final class Starting {
     });
   }
 
-  /** A container that is being stopped may become not ready, but not ready again. */
+  /** Records the result of a readiness probe, also for a container that is being stopped. */
   static void probed(MutableRun mutableRun, Signal.Probed probed) {
     mutableRun.container(probed.container()).ifPresent(run -> {
       if (run.state() instanceof Running live) {

@@ -39,7 +39,7 @@ final class Suspension {
     }
   }
 
-  /** An interrupted container has not finished its work, even if it exits with code 0. */
+  /** Stops the containers, and resets the interrupted ones to Idle even if they exit with code 0. */
   static void advance(MutableRun mutableRun, Suspended suspended) {
     if (PodTermination.stopContainers(mutableRun, suspended.killAt())) {
       mutableRun.addresses = List.of();

@@ -92,7 +92,7 @@ final class OciLayout {
         || ImageCheck.platform(descriptor.path("platform")).equals("unknown/unknown");
   }
 
-  /** An index lists all platforms of an image, even if the archive has only one of them. */
+  /** Finds the image for a platform. Skips missing manifests: an index also lists platforms that were not saved. */
   private Optional<Image> choose(Iterable<JsonNode> descriptors, String wanted, Set<String> others, int depth)
       throws BadArchive {
     for (var descriptor : descriptors) {

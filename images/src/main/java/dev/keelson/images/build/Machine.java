@@ -45,7 +45,7 @@ public final class Machine {
 
   public static Outcome run(List<String> command) throws IOException {
     var builder = new ProcessBuilder(command).redirectErrorStream(true);
-    // With these, ldd would name libraries at places where a container does not look for them.
+    // With these variables, ldd would report library paths that a container does not search.
     builder.environment().keySet().removeAll(List.of("LD_LIBRARY_PATH", "LD_PRELOAD"));
     builder.environment().put("LC_ALL", "C");
     var process = builder.start();

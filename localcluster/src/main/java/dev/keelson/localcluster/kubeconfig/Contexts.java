@@ -78,7 +78,7 @@ final class Contexts {
     cluster.editExtensions().add(NamedExtension.empty().setName(EXTENSION)
         .setExtension(JsonNodeFactory.instance.objectNode().put("directory", own.toString())));
     entry(config.editClusters(), name, NamedCluster.empty()::setName).setCluster(cluster.setServer(layout.apiUrl(0)));
-    // The user may have chosen a namespace for it.
+    // Edits the existing context, to keep a namespace that the user has set.
     entry(config.editContexts(), name, NamedContext.empty()::setName).editContext().setCluster(name).setUser(name);
     entry(config.editUsers(), name, NamedAuthInfo.empty()::setName)
         .setUser(administrator.config.users().stream().findFirst().orElse(NamedAuthInfo.ABSENT).user());
@@ -108,7 +108,6 @@ final class Contexts {
         .map(entry -> Path.of(entry.extension().path("directory").asText()));
   }
 
-  /** The entry with this name, which is added if there is none. */
   private static <T extends View> T entry(KeyedList<T> list, String name, Function<String, T> create) {
     return list.find(name).orElseGet(() -> {
       list.add(create.apply(name));

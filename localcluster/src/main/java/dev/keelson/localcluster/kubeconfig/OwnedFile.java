@@ -23,7 +23,7 @@ record OwnedFile(String owner, Path path) {
       if [ -e "$1" ]; then cat -- "$1"; fi
       """;
 
-  /** The length shows whether the writer was killed before it had sent everything. */
+  /** Checks the length ($2) before it replaces the file, in case this process was killed while sending the text. */
   private static final String WRITE = """
       umask 077
       file=$(readlink -m -- "$1")

@@ -210,7 +210,6 @@ public final class Minikube implements Runnable {
         .findFirst();
   }
 
-  /** Finds a Service in any namespace. */
   private Optional<Service> named(String name) throws IOException {
     return new ClusterApi(cluster()).list(Service.TYPE).stream()
         .filter(service -> service.name().equals(name)).findFirst();

@@ -104,14 +104,14 @@ public final class Executor {
     }
   }
 
-  /** The draft's name begins with a dot: a node starts every other file in services/. */
+  /** The temporary file is hidden, because a node starts every file in services/ whose name has no leading dot. */
   private void write(Step.Write write) throws IOException {
     var file = write.file();
     createDirectories(file.resolveSibling(""));
     AtomicFile.at(file).withDraft(".draft").withMode(write.permissions()).write(write.text());
   }
 
-  /** Whatever the umask, other accounts may read the cluster's settings; secrets have their own permissions. */
+  /** Creates them with mode 755 whatever the umask, so other accounts can read the settings. */
   static void createDirectories(Path directory) throws IOException {
     if (!Files.isDirectory(directory)) {
       createDirectories(directory.resolveSibling(""));

@@ -51,7 +51,7 @@ public final class DownPlan {
     return Running.NODES.stream().map(node -> mark(layout, node + "/discard-pods")).toList();
   }
 
-  /** A full disk must not prevent {@code down}. */
+  /** The step may fail, because a full disk must not prevent {@code down}. */
   private static Step mark(Layout layout, String file) {
     return Run.of("touch", layout.file(file).toString()).optional();
   }

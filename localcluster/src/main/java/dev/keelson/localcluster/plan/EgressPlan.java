@@ -70,7 +70,7 @@ public final class EgressPlan {
     return steps;
   }
 
-  /** An agent that has started on the machine meanwhile needs forwarding, too. */
+  /** Whether forwarding can be disabled: it was off before, and no other cluster or agent on the machine needs it. */
   private static boolean isLastUser(Firewall firewall) {
     return firewall.tables().contains(WAS_OFF) && !firewall.tables().contains("keelson-network")
         && firewall.tables().stream().filter(name -> name.startsWith(TABLE_PREFIX)).count() == 1;

@@ -21,7 +21,7 @@ public final class Obstacles {
       "ip", "iproute2", "conntrack", "conntrack", "nsenter", "util-linux", "unshare", "util-linux",
       "setpriv", "util-linux", "bash", "bash", CNI_PLUGINS, "containernetworking-plugins");
 
-  /** Shorter prefixes replace the default route, as those of a VPN do. */
+  /** Routes with a shorter prefix are ignored: they replace the default route, as those of a VPN do. */
   private static final int PREFIX_MIN = 8;
 
   private Obstacles() {}
@@ -81,7 +81,7 @@ public final class Obstacles {
             + caller.setting(Setting.OCI_RUNTIME, "runc"));
   }
 
-  /** A narrower route into the large service range wins over ours, and keeps working. */
+  /** Finds a route that overlaps the cluster's ranges. A narrower route inside the service range is harmless. */
   private static Optional<String> takenRange(Layout layout, List<String> routes, Caller caller) {
     var ipv4 = layout.ipv4();
     for (var range : List.of(ipv4.nodes(), ipv4.pods(), ipv4.services())) {

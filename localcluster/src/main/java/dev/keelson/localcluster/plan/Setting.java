@@ -34,7 +34,7 @@ public enum Setting {
   HOLLOW("0", "", matches("0|[1-9]\\d{0,5}"), "a number of nodes, such as 100"),
   /** False for bare members, which run outside any node. Derived from {@link #HOLLOW}. */
   CONTAINERS("true", "", matches("true|false"), "true or false"),
-  /** The file that gets the context; empty for the user's usual one. */
+  /** The kubeconfig that gets the context; empty for kubectl's default file. */
   KUBECONFIG("", "", matches("none|/.*"), "a file"),
   /** The storage of a docker-registry that replaces the built-in registry, and accepts pushes. */
   REGISTRY_STORAGE("", "", matches("/.*"), "a directory");

@@ -115,7 +115,7 @@ public record UpPlan(Layout layout, Host host) {
     }
     for (int index : absent) {
       if (running.namespaces().contains(Layout.node(index))) {
-        // A machine that boots has none of its former addresses, routes and rules.
+        // Recreates the namespace, so the node starts without old addresses, routes and rules, as after a boot.
         steps.addAll(NetworkPlan.removeNode(layout, index));
       }
       steps.addAll(NetworkPlan.node(layout, hasIpv6, index));
@@ -185,7 +185,7 @@ public record UpPlan(Layout layout, Host host) {
     return "kubelet:" + (0x7000_0000 + index * count) + ":" + count + "\n";
   }
 
-  /** Agents wait for this file. It holds the join token, so it is secret. */
+  /** Writes the join token and the server URLs to the file that agents wait for. */
   public List<Step> invite(Secrets secrets) {
     return List.of(Write.secret(layout.file("join"), secrets.serverToken().bearer() + "@"
         + Services.list(layout.indexes(), i -> "https://" + layout.ipv4().node(i) + ":6443") + "\n"));
@@ -202,7 +202,7 @@ public record UpPlan(Layout layout, Host host) {
     if (count == 0 || running.processes().contains(Layout.HOLLOW)) {
       return List.of();
     }
-    // An earlier log would say that they are ready.
+    // Deletes the old log, which would report them as ready.
     return List.of(new Say("starting " + count + " hollow nodes ..."), new Delete(List.of(layout.log(Layout.HOLLOW))),
         new Start(Layout.HOLLOW, Services.hollow(layout, host), Optional.empty()));
   }

@@ -4,11 +4,7 @@ import dev.keelson.agent.csi.CsiFailure;
 import dev.keelson.orchestrator.types.storage.v1.CSIDriverSpec;
 import java.util.List;
 
-/**
- * The spec of a CSIDriver.
- *
- * @param spec absent if there is no such object; then the defaults apply
- */
+/** The spec of a CSIDriver. Without such an object, {@code spec} is absent and the defaults apply. */
 record DriverSettings(String driver, CSIDriverSpec spec) {
   void requireSupport(PodVolume volume) throws CsiFailure {
     var wanted = volume.ephemeral() ? "Ephemeral" : "Persistent";

@@ -133,7 +133,7 @@ final class Mounter {
       return Optional.of(VolumeAttachment.ABSENT);
     }
     step = Step.ATTACH;
-    // In this order, the volume cannot be detached between the check and the mount.
+    // Marks the volume in use before checking the attachment, so it cannot be detached before the mount.
     services.drivers().inUse().add(id.uniqueName());
     var attachment = services.cluster().attachment(id);
     var status = attachment.orElse(VolumeAttachment.ABSENT).status();

@@ -25,7 +25,7 @@ record Requests(Services services, PodVolume volume, DriverSettings settings, Dr
     return !volume.ephemeral() && driver.has(RPC.Type.STAGE_UNSTAGE_VOLUME);
   }
 
-  /** Kubelet names the directory for a block device also if the driver does not stage it. */
+  /** Returns "" if the volume is not staged, except for a block device, for which kubelet always sends the path. */
   String stagingPath() throws CsiFailure {
     return isStaged() || volume.block() ? services.layout().target(volume.publication().staging()).toString() : "";
   }

@@ -75,7 +75,7 @@ public final class Allocations {
     failingSince.remove(uid);
   }
 
-  /** A shortage usually ends when another pod has terminated, but a pod must not wait forever on a broken node. */
+  /** Makes a failure permanent after the grace period: shortages usually pass, but the node may be broken. */
   private void allocateOrGiveUp(String uid, Request request, List<Request> all)
       throws AllocationFailure, InterruptedException {
     try {

@@ -70,7 +70,7 @@ final class Checkpoint {
     return new Pod(Stream.concat(others, Stream.of(allocation)).toList());
   }
 
-  /** A file that stays is harmless: the next agent releases its pod again. */
+  /** Only logs a failure to delete the file, because the next agent releases the pod again. */
   void remove(String podUid) {
     if (pods.containsKey(podUid)) {
       try {

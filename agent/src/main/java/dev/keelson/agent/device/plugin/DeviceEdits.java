@@ -10,10 +10,8 @@ public record DeviceEdits(
     List<String> cdiNames) {
   static final DeviceEdits NONE = new DeviceEdits(Map.of(), List.of(), List.of(), Map.of(), List.of());
 
-  /** A bind mount. */
   public record Mount(String containerPath, String hostPath, boolean readOnly) {}
 
-  /** A device file. */
   public record DeviceNode(String containerPath, String hostPath, String permissions) {}
 
   public DeviceEdits {

@@ -7,7 +7,7 @@ import java.util.Comparator;
 
 /** Writes the health of a pod's devices into the statuses of its main containers, as kubelet does. Never blocks. */
 public record DeviceHealth(Allocations allocations) {
-  /** Some plugins list each MiB of a GPU as a device. */
+  /** Limits the devices in a status, because some plugins list each MiB of a GPU as a device. */
   private static final int DEVICES_MAX = 128;
 
   public void addTo(PodStatus status, String podUid) {

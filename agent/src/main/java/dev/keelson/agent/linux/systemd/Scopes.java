@@ -61,7 +61,9 @@ public final class Scopes {
     return areAvailable() && isInstalled(command.getFirst()) ? command(name, ownService(), command) : command;
   }
 
-  /** The name is random because shims keep the scope of an earlier containerd alive. */
+  /**
+   * Builds the systemd-run command. The unit name is random, because shims keep an earlier containerd's scope alive.
+   */
   static List<String> command(String name, Optional<String> service, List<String> command) {
     var words = new ArrayList<>(List.of("systemd-run", "--scope", "--quiet", "--collect",
         "--unit=keelson-" + name + "-" + HexFormat.of().toHexDigits(RANDOM.nextInt()), "--description=Keelson " + name,

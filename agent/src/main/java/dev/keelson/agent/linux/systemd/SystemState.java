@@ -19,7 +19,7 @@ public final class SystemState {
 
   private SystemState() {}
 
-  /** A node of a local cluster has its own process 1, and must not use the systemd of its host. */
+  /** Whether PID 1 is systemd. False in a node of a local cluster, which must not use its host's systemd. */
   public static boolean hasSystemd() {
     try {
       return Files.isDirectory(Path.of("/run/systemd/system"))

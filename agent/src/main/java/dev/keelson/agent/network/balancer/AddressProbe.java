@@ -180,7 +180,7 @@ final class AddressProbe implements AutoCloseable {
     }
   }
 
-  /** A probe that could not be sent is not a miss. */
+  /** Sends a probe and, if needed, a request for a second opinion. A failed send does not count as a miss. */
   private void ask(Device.Card from, InetAddress address, Target target) {
     try {
       var frame = Solicitation.of(from, address, target.standby.holder());

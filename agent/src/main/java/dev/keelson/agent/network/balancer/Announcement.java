@@ -16,16 +16,11 @@ final class Announcement {
 
   private Announcement() {}
 
-  /** Sends Ethernet frames. */
   interface Wire {
     void send(int device, byte[] frame) throws IOException;
   }
 
-  /**
-   * Builds the frame that announces an IP address.
-   *
-   * @param card the sender's MAC address, such as {@code 02:42:ac:11:00:02}
-   */
+  /** Builds the frame that maps an IP address to a MAC address such as {@code 02:42:ac:11:00:02}. */
   static byte[] of(String card, String address) {
     var sender = HexFormat.ofDelimiter(":").parseHex(card);
     var ip = InetAddress.ofLiteral(address).getAddress();

@@ -31,7 +31,6 @@ final class Standby {
     ownerUnreachable = unreachable;
   }
 
-  /** Records that a probe was sent. */
   void asked() {
     asked = true;
   }

@@ -85,7 +85,7 @@ public final class ClusterDns implements AutoCloseable {
     return dns;
   }
 
-  /** The first answer loads many classes. On a busy node that takes longer than clients wait. */
+  /** Answers a query to load the classes, which on a busy node takes longer than clients wait. */
   private static void warmUp(Responder responder, String domain) throws IOException {
     if (responder.read(DnsProbe.question(domain)) instanceof Responder.Read.Valid(var question)
         && !question.needsUpstream()) {

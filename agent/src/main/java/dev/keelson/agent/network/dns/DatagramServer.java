@@ -42,7 +42,7 @@ final class DatagramServer {
     return server;
   }
 
-  /** The port closes right after its queue was found empty, because the kernel drops what is queued then. */
+  /** Serves queries. When draining, closes the port as soon as its queue is empty: closing drops queued datagrams. */
   private void run() {
     var buffer = new byte[DATAGRAM_MAX];
     try (channel; selector) {
@@ -91,7 +91,6 @@ final class DatagramServer {
     channel.send(ByteBuffer.wrap(answer), client);
   }
 
-  /** Work that waits for an upstream server. */
   private interface Waiting {
     void run() throws IOException;
   }

@@ -69,7 +69,7 @@ public final class DnsProgram {
     }
   }
 
-  /** A server that hangs ignores the handover, and the kernel would go on giving it half of all queries. */
+  /** Kills earlier servers: a hung one ignores the handover, and would still get half of all queries. */
   private static void terminate(List<ProcessHandle> predecessors) throws InterruptedException {
     try {
       MachineProcesses.terminate(predecessors, EXIT_GRACE);

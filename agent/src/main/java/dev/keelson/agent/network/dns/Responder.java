@@ -52,9 +52,7 @@ final class Responder {
     }
   }
 
-  /** The result of parsing a message. */
   sealed interface Read {
-    /** A valid query. */
     record Valid(Question question) implements Read {}
 
     /** An invalid or unsupported query, with its error response. */

@@ -25,7 +25,7 @@ final class ResponseCache {
   /** Takes about 5 MB, at half a kilobyte per entry. */
   private static final int ENTRIES_MAX = 10_000;
 
-  /** Responses over TCP may have 64 KB, and any pod can ask for thousands of them. */
+  /** Larger responses are not cached: over TCP they may have 64 KB, and any pod can request thousands. */
   private static final int BYTES_MAX = 1_232;
 
   /** The bytes between a record's name and its TTL. */
@@ -77,7 +77,7 @@ final class ResponseCache {
     return copy;
   }
 
-  /** The library has no public way to change a TTL. */
+  /** Reduces the TTL in the wire format, because dnsjava has no public setter. */
   private static Record aged(Record record, long seconds) {
     var wire = record.toWire(Section.ANSWER);
     ByteBuffer.wrap(wire)

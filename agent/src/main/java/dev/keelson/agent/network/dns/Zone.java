@@ -27,7 +27,7 @@ import org.xbill.DNS.Type;
 
 /** Answers queries for names of the cluster from the current {@link ServiceRecords}. Thread-safe. */
 final class Zone {
-  /** The same TTL as in CoreDNS. It is short because endpoints change often. */
+  /** CoreDNS' TTL, which is short because endpoints change often. */
   private static final long TTL_SECONDS = 5;
 
   /** The total weight, which is divided among the SRV records of a response. */

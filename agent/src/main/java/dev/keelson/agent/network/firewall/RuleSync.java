@@ -27,7 +27,6 @@ import org.slf4j.LoggerFactory;
 public final class RuleSync implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(RuleSync.class);
 
-  /** The delay before a retry, because an immediate one would fail again. */
   private static final Duration PAUSE = Duration.ofSeconds(2);
   /** The consecutive failures that make the node NotReady. One failure is normal when another program flushes rules. */
   private static final int FAILURES_MAX = 3;

@@ -131,7 +131,7 @@ public final class PeerMonitor implements AutoCloseable {
         .flatMap(node -> targets(node, ranges, own)).collect(Collectors.toSet()));
   }
 
-  /** The report says whether this node listens, so both are retried together. */
+  /** Opens the listeners and publishes the report, which says whether they are open. Returns whether both succeeded. */
   private boolean report(Node self) {
     boolean isListening = listeners.open();
     return new OwnReport(isListening && !listeners.isEmpty(), neighbours, respondingNodes(), unreachableNodes())

@@ -90,7 +90,7 @@ final class PeerPath implements AutoCloseable {
     return channel;
   }
 
-  /** An error of a bound socket, such as a missing route, stops the packets of pods too. */
+  /** Counts any error of a bound socket, such as a missing route, as a miss, because it affects pods too. */
   private void probed(Reachability result) {
     if (Thread.currentThread().isInterrupted()) {
       return;

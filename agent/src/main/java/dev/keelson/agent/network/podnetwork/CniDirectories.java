@@ -84,7 +84,7 @@ public record CniDirectories(Path shared, Path foreignPlugins, Path own) {
     }
   }
 
-  /** Does not read the shared directory, in which Cilium renames the files of all other networks. */
+  /** Gives containerd only this configuration. Avoids the shared directory, where Cilium renames other files. */
   private void useOwn(byte[] configuration) throws IOException {
     linkPlugins(foreignPlugins, reference());
     replace(configurations().resolve(CniConfiguration.FILE), configuration);
@@ -114,7 +114,7 @@ public record CniDirectories(Path shared, Path foreignPlugins, Path own) {
             && !name.equals(FIRST_FILE)).sorted().toList();
   }
 
-  /** A later directory wins: a network that brings its own portmap may need that version. */
+  /** Links the plugins of all directories. A later one wins, because a network may need its own version of portmap. */
   private void linkPlugins(Path... directories) throws IOException {
     Files.createDirectories(plugins());
     var targets = new HashMap<String, Path>();

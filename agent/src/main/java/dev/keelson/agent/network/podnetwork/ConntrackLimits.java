@@ -23,7 +23,7 @@ final class ConntrackLimits {
   private static final List<Timeout> TIMEOUTS = List.of(
       new Timeout("netfilter/nf_conntrack_tcp_timeout_established", 432_000, 86_400),
       new Timeout("netfilter/nf_conntrack_tcp_timeout_close_wait", 60, 3_600),
-      // An attempt that was never answered keeps its endpoint, also for a later connection from the same port.
+      // An unanswered SYN pins its endpoint, even for a later connection from the same port.
       new Timeout("netfilter/nf_conntrack_tcp_timeout_syn_sent", 120, 5));
 
   private record Timeout(String name, int ofKernel, int wanted) {}

@@ -75,7 +75,7 @@ final class FilterTable {
     written = Optional.of(rules);
   }
 
-  /** The kernel may have a legacy table on a machine without the program; then the agent has no chains there. */
+  /** Returns {@code iptables -S}. Unless {@code needed}, tolerates a legacy table whose program is not installed. */
   private List<String> list(String program, boolean needed) throws ToolFailure, InterruptedException {
     try {
       return tools.run(program, "-w", "5", "-S").lines().toList();

@@ -50,7 +50,7 @@ final class HostPorts {
             .flatMap(address -> mapping(port, address).stream())).toList();
   }
 
-  /** {@code hostIP} may be any text, and one invalid rule would fail the whole table. */
+  /** Returns empty for an invalid port, because {@code hostIP} may be any text, and one bad rule fails the table. */
   private static Optional<Mapping> mapping(ContainerPort port, InetAddress pod) {
     var family = Family.of(pod);
     var protocol = Protocols.lowerCase(port.protocolText());

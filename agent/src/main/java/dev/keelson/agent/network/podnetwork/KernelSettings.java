@@ -96,8 +96,8 @@ public record KernelSettings(Path net, boolean bridge, boolean six, boolean prox
   }
 
   /**
-   * A device that forwards IPv6 ignores router advertisements unless its accept_ra is 2. This goes by device and not by
-   * route, because at boot no router may have advertised itself yet. Pods must not become routers.
+   * Sets accept_ra to 2, without which a forwarding device ignores router advertisements. Selects by device, not by
+   * route, because at boot no router may have advertised yet. Skips pod devices: pods must not become routers.
    */
   private void keepRouters() throws IOException {
     for (var device : OwnedFiles.entries(net.resolve("ipv6/conf"))) {

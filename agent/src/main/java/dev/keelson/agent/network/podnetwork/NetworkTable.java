@@ -67,7 +67,7 @@ final class NetworkTable {
         + otherDestinations(topology.self(), family);
   }
 
-  /** Pods of other nodes reach a virtual address of this one masqueraded too, and no tunnel ends there. */
+  /** Drops VXLAN packets to this node's virtual addresses, which masqueraded pods of other nodes could send. */
   private static String otherDestinations(Peer self, Family family) {
     var own = self.addresses().stream().filter(address -> Family.of(address) == family).toList();
     return own.isEmpty() ? "" : chain(family, "tunnel-elsewhere", "input",

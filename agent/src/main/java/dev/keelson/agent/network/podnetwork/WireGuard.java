@@ -114,7 +114,7 @@ final class WireGuard {
     }
   }
 
-  /** If two nodes name the same key, the older one keeps it. */
+  /** Returns the {@code [Peer]} sections. If two nodes publish the same key, the older one keeps it. */
   private String peers(Topology topology, Collection<Node> nodes, String dump, Map<String, String> causes) {
     var others = topology.others().stream().collect(Collectors.toMap(Peer::name, peer -> peer));
     var keys = new HashSet<String>();

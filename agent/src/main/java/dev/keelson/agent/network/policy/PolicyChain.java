@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 final class PolicyChain {
   private static final Container PODS = Container.set("ADDRESS");
   private static final Container PODS_WITH_PORTS = Container.set("ADDRESS . inet_proto . inet_service");
-  /** Each rule may have a set of all pods of the cluster, so one policy could use up the memory of every agent. */
+  /** Limits memory, because each rule may have a set of all pods of the cluster. */
   private static final int RULES_MAX = 1_000;
 
   private final RuleSetBuilder ruleSetBuilder;

@@ -90,7 +90,7 @@ final class PolicyRules {
     }
   }
 
-  /** A pod can always reach itself, possibly through a service. */
+  /** Returns a pod's rules: accept the pod itself, possibly through a service, then apply its policies, then drop. */
   private List<String> chain(Direction direction, String address, List<NetworkPolicy> policies) {
     var rules = new ArrayList<String>();
     rules.add(draft.family().ip() + " " + direction.other() + " " + address + " accept");

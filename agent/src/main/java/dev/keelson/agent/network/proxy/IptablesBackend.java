@@ -146,7 +146,9 @@ public final class IptablesBackend implements Backend {
     }
   }
 
-  /** Removes the jumps. Unused chains stay, except one whose absence shows the next start that this was done. */
+  /**
+   * Removes the jumps and KUBE-POSTROUTING, whose absence tells the next start that this is done. Other chains stay.
+   */
   @Override
   public void remove() throws InterruptedException {
     for (var family : Family.values()) {

@@ -33,7 +33,6 @@ final class ProxyMetrics {
   private final Instant startedAt;
   private volatile Instant lastSync = Instant.EPOCH;
 
-  /** Writes rules. */
   interface Sync {
     void run() throws ToolFailure, InterruptedException;
   }

@@ -134,7 +134,7 @@ public final class ServiceProxy implements AutoCloseable {
     }
   }
 
-  /** A Node changes every few seconds, but its location rarely does. */
+  /** Requests a sync only if the node's location, or the cluster's proxy or DNS setting, has changed. */
   private void follow(Node node) {
     var cluster = ClusterNetwork.of(node);
     boolean proxySwitched = enabled.getAndSet(cluster.serviceProxy()) != cluster.serviceProxy();

@@ -63,7 +63,7 @@ final class StaleFlows {
     return plan.name().protocol().equals("udp");
   }
 
-  /** Hints and terminating endpoints affect new connections only, so existing UDP flows keep their endpoint as well. */
+  /** Returns all serving endpoints, because hints and termination affect only new flows. */
   private static Set<ProxyEndpoint> endpoints(PortPlan plan) {
     return new HashSet<>(plan.answering());
   }

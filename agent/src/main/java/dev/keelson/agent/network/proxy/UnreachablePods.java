@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  * the proxy's worker uses it.
  */
 final class UnreachablePods {
-  /** A machine that was reset is reachable again before the endpoints of its former pods are withdrawn. */
+  /** How long a recovered network is remembered: a rebooted machine responds before its old endpoints are removed. */
   private static final Duration MEMORY = Duration.ofMinutes(1);
 
   private final Conntrack conntrack;

@@ -25,7 +25,7 @@ record Diagnosis(List<Chain> chains, List<Network> clusterNetworks) {
 
   /** A base chain of nftables. */
   record Chain(String family, String table, String name, String hook, boolean dropsByDefault) {
-    /** The agent has its own rules in iptables' chains, so their policy is seldom to blame. */
+    /** Whether it is a built-in chain of iptables. The agent adds rules there, so its policy is rarely the cause. */
     boolean isOfIptables() {
       return name.equals(hook.toUpperCase(Locale.ROOT)) && table.equals("filter") && !family.equals("inet");
     }

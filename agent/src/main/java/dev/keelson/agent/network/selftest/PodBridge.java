@@ -7,11 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/**
- * How pods are attached, as the agent's CNI configuration says.
- *
- * @param network the name of the CNI network
- */
+/** The bridge to which pods are attached, as the agent's CNI configuration for {@code network} describes it. */
 record PodBridge(String network, String device, int mtu, List<Network> subnets) {
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final int DEFAULT_MTU = 1_500;

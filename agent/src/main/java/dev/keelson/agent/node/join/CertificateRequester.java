@@ -27,7 +27,7 @@ final class CertificateRequester {
 
   /** Slower polling for a serving certificate: the agent works meanwhile, and approval may take hours. */
   private static final Backoff SERVING_PAUSES = new Backoff(Duration.ofMillis(50), Duration.ofSeconds(10));
-  /** Two controllers have to act; an administrator who approves manually needs longer. */
+  /** Enough for the approving and signing controllers; manual approval may take longer. */
   private static final Duration WAIT_MAX = Duration.ofMinutes(10);
 
   private final ApiClient client;

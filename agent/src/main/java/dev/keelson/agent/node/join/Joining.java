@@ -37,7 +37,7 @@ public final class Joining {
   private static final Duration KNOWN_ADDRESS_MAX = Duration.ofSeconds(3);
   private static final Duration NEW_ADDRESS_MAX = Duration.ofSeconds(15);
 
-  /** On a slow machine, a request times out while its classes are loaded, and would again in a new process. */
+  /** Retries in this process: on a slow machine, the first request of each process times out while classes load. */
   private static final int ATTEMPTS_MAX = 10;
   private static final Duration RETRY = Duration.ofSeconds(2);
 
@@ -118,7 +118,7 @@ public final class Joining {
     return Collections.disjoint(cluster.authorities(), Kubeconfig.authorities(membership.kubeconfigs().getFirst()));
   }
 
-  /** The token is needed only if the credentials do not work, so one that has expired since the join does no harm. */
+  /** Tries the stored credentials at the ticket's servers. Uses the token only if that fails, so it may be expired. */
   private List<String> compare(JoinTicket ticket) throws IOException, InterruptedException {
     var known = membership.givenServers();
     var added = ticket.servers().stream().filter(server -> !known.contains(server)).toList();

@@ -98,7 +98,7 @@ public final class MemberTransport implements Transport, AutoCloseable {
     }
   }
 
-  /** Only a server can tell whether an early certificate is wrong, or this machine's clock. */
+  /** Asks a server about a certificate that is not valid yet, because this machine's clock may be the wrong one. */
   private Optional<String> rejection() {
     try {
       return membership.isEarly() && send(new Request("GET", "/api", "", new byte[0])).status() == 401

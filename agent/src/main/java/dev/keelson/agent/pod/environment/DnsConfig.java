@@ -3,11 +3,7 @@ package dev.keelson.agent.pod.environment;
 import java.util.List;
 import java.util.stream.Stream;
 
-/**
- * The content of {@code resolv.conf}.
- *
- * @param options such as {@code ndots:5}
- */
+/** The content of {@code resolv.conf}, with options such as {@code ndots:5}. */
 public record DnsConfig(List<String> servers, List<String> searches, List<String> options) {
   static final DnsConfig NONE = new DnsConfig(List.of(), List.of(), List.of());
 

@@ -11,11 +11,7 @@ import dev.keelson.orchestrator.types.node.v1.RuntimeClass;
 import java.util.HashSet;
 import java.util.Set;
 
-/**
- * An object that a pod refers to.
- *
- * @param key an empty name selects all objects of a namespace
- */
+/** An object that a pod refers to. A key with an empty name selects all objects of its namespace. */
 record Reference(ObjectType<?> type, ObjectKey key) {
   /** Returns the objects that a pod's containers need to start, apart from its volumes. */
   static Set<Reference> allOf(Pod pod) {

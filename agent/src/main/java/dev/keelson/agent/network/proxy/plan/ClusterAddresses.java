@@ -188,7 +188,7 @@ public final class ClusterAddresses {
         ? Optional.of("the address of a node, and another Service has this node port") : Optional.empty();
   }
 
-  /** The other service is not named, because its namespace may be another tenant's. */
+  /** Describes a conflict with another service, without naming it: its namespace may be another tenant's. */
   private Optional<String> ofAnotherService(ObjectKey key, Destination destination, boolean external) {
     var balanced = balancerIps.of(destination.address());
     // Some load balancers publish the addresses of the nodes, whose other ports remain free.
