@@ -59,7 +59,7 @@ public final class PodEviction {
   /**
    * Returns a copy of the budget with this eviction deducted.
    *
-   * @throws Refusal 429 when there is none left, or when the budget's controller has not seen its last change
+   * @throws Refusal 429 if no disruption is allowed, or if the budget's controller has not seen its last change
    */
   public static PodDisruptionBudget charged(PodDisruptionBudget budget, String pod, Instant now) {
     var status = budget.status();

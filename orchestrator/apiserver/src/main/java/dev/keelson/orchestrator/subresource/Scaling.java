@@ -83,7 +83,7 @@ public final class Scaling {
         (scaled, replicas) -> ReplicaSet.of(scaled).editSpec().setReplicas((int) replicas));
   }
 
-  /** Like {@link #applied(ApiObject, Scale)}, but {@code setting} writes the number to a custom field. */
+  /** Like {@link #applied(ApiObject, Scale)}, but the callback writes the number to a custom field. */
   public static ApiObject applied(
       ApiObject object, Scale scale, ObjLongConsumer<ObjectNode> setting) {
     long replicas = scale.spec().json().path(ScaleSpec.REPLICAS_FIELD).asLong();

@@ -9,7 +9,7 @@ import dev.keelson.orchestrator.types.apiextensions.v1.CustomResourceColumnDefin
 import java.time.Instant;
 import java.util.List;
 
-/** The table of one kind, {@code meta.k8s.io/v1 Table}, complete or row by row. Immutable. */
+/** Converts the objects of one kind to a {@code meta.k8s.io/v1 Table}, or to single rows. Immutable. */
 public final class Tables {
   /** The default table: name and creation time. */
   public static final Tables PLAIN = Columns.named(ApiObject::of)

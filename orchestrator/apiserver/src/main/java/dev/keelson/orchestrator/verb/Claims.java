@@ -5,7 +5,7 @@ import dev.keelson.orchestrator.allocate.Allocation;
 import dev.keelson.orchestrator.resource.Resource;
 import java.util.Optional;
 
-/** Allocates the cluster IPs and node ports of a Service before it is stored. */
+/** Allocates the cluster IPs and node ports of a Service before it is stored. Must be thread-safe. */
 public interface Claims {
   /** Allocates for a new object, and writes the result into it. */
   Allocation create(Resource resource, ObjectNode object, boolean dryRun);

@@ -37,13 +37,7 @@ public final class Creation {
     this.systemFields = systemFields;
   }
 
-  /**
-   * Stores a new object.
-   *
-   * @param desired the object, with defaults, in the stored version
-   * @param accounted whether it already has managedFields
-   * @return the stored object
-   */
+  /** Stores a new object, which must be in the storage version and have its defaults, and returns it as stored. */
   public ObjectNode create(Write write, ObjectRegistry objects, ObjectNode desired, boolean accounted) {
     for (int tried = 1; ; tried++) {
       var object = prepare(write, desired.deepCopy(), accounted);

@@ -32,11 +32,7 @@ public record DeleteRequest(
     ORPHAN
   }
 
-  /**
-   * Parses the options.
-   *
-   * @param body the request body; if empty, the options are read from the query
-   */
+  /** Parses the options from the request body or, if there is none, from the query. */
   public static DeleteRequest of(Optional<? extends JsonNode> body, Query query, Release release) {
     var errors = new ArrayList<FieldError>();
     var given = body.map(DeleteOptions::of).filter(View::isPresent).orElseGet(() -> asBody(query));
@@ -53,7 +49,6 @@ public record DeleteRequest(
         : new DeleteRequest(dryRun, graceSeconds, propagation, uid, Optional.of(seen), given);
   }
 
-  /** Whether the client has set {@code orphanDependents} to false. */
   public boolean forbidsOrphans() {
     return !DeleteOptions.of(given).orphanDependents().orElse(true);
   }

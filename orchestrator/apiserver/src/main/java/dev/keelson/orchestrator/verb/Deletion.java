@@ -24,7 +24,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/** Executes a delete: removes the object, or marks it for deletion while finalizers or a grace period keep it. */
+/** Executes a delete: removes the object, or marks it while finalizers or a grace period keep it. Thread-safe. */
 public final class Deletion {
   private static final String ORPHAN = "orphan";
   private static final String FOREGROUND = "foregroundDeletion";

@@ -17,7 +17,7 @@ final class EmptyFields {
         desired.object().at(pointer).isMissingNode() && desired.undecoded().get().at(pointer).isObject());
   }
 
-  /** A ConfigMap's data defaults to an empty map, and a stored VolumeAttributesClass always has parameters. */
+  /** Not listed: a ConfigMap's data defaults to an empty map, and a VolumeAttributesClass always has parameters. */
   private static Optional<String> compared(Resource resource, ObjectNode old) {
     return switch (resource.qualified()) {
       case "configmaps" -> ConfigMap.of(old).immutable().orElse(false) ? Optional.of("/binaryData") : Optional.empty();

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** The kind-specific steps of a write: defaults, strategy, validation and warnings, for the storage version. */
+/** The kind-specific steps of a write: defaults, strategy, validation and warnings. Must be thread-safe. */
 public interface Kinds {
   void defaults(Resource resource, ObjectNode object);
 

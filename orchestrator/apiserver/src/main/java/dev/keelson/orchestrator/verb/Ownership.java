@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.keelson.orchestrator.resource.Resource;
 import java.util.Optional;
 
-/** Updates the record of field managers (metadata.managedFields). */
+/** Updates the record of field managers (metadata.managedFields). Implementations must be thread-safe. */
 public interface Ownership {
   /**
    * The field manager of a write.

@@ -31,7 +31,7 @@ final class Split {
       return object.deepCopy();
     }
     var copy = Metadata.shallowCopy(object);
-    if (subresource.equals("binding")) { // a status is copied when it is split off
+    if (subresource.equals("binding")) { // for the status subresource, apply() copies the status
       take(copy, object, "status");
     }
     return copy;

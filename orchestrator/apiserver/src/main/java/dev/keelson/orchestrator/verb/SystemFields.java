@@ -45,7 +45,6 @@ public final class SystemFields {
     identify(object);
   }
 
-  /** Sets the UID and the creation timestamp. */
   public void identify(ObjectNode object) {
     ApiObject.of(object).editMetadata().setUid(Uuids.random(random)).setCreationTimestamp(clock.instant());
   }

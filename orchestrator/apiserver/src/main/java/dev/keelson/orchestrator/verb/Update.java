@@ -128,7 +128,7 @@ public final class Update {
     }
     upsert.require(write);
     var desired = change.of(Optional.empty());
-    var object = desired.object().deepCopy(); // the same object may be used the next time, and then needs its version
+    var object = desired.object().deepCopy(); // a retry may reuse the original, and needs its resourceVersion
     ApiObject.of(object).editMetadata().removeResourceVersion();
     try {
       var created = creation.create(write, objects, object, desired.accounted());
@@ -225,7 +225,7 @@ public final class Update {
     return object;
   }
 
-  /** Returns the empty field unless admission has patched the object: Kubernetes then encodes it, which drops it. */
+  /** Runs mutating admission. Returns {@code emptyField} unless a patch was applied, which drops it in Kubernetes. */
   private Optional<String> mutate(Review review, Optional<String> emptyField) {
     var object = review.object().orElseThrow();
     var before = emptyField.isPresent() ? object.deepCopy() : object;

@@ -36,7 +36,7 @@ public final class UpdateChecks {
     }
   }
 
-  /** The uid in a PUT is a precondition, and so is checked before anything else. */
+  /** Throws a conflict if the UID in a PUT differs from the stored one. Call it before all other checks. */
   public static void uidPrecondition(Write write, ObjectNode object, ObjectNode old) {
     var resource = write.resource();
     var uid = Metadata.uid(object);
@@ -48,7 +48,7 @@ public final class UpdateChecks {
     }
   }
 
-  /** An apply that names a uid is meant for that object, and must not create another. */
+  /** Throws a conflict if an apply to a missing object names a UID, since it must not create another object. */
   public static void creatable(Write write, ObjectNode applied, Release release) {
     var uid = Metadata.uid(applied);
     if (!uid.isEmpty() && release.atLeast(Release.V1_33)) {

@@ -29,7 +29,7 @@ public record WriteOptions(boolean dryRun, String manager, FieldValidation valid
    * Reads the options.
    *
    * @param kind the kind of the options, such as {@code CreateOptions}
-   * @param agent the User-Agent header; names the manager when the query does not
+   * @param agent names the manager when the query does not
    */
   public static WriteOptions of(Query query, String kind, String agent, Release release) {
     var errors = new ArrayList<FieldError>();

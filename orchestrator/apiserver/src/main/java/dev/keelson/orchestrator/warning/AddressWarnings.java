@@ -24,7 +24,7 @@ public final class AddressWarnings {
     AddressFields.networks(kind, object).forEach(network -> network(network, found));
   }
 
-  /** An address with leading zeros is refused, except as a host name in a slice of type FQDN. */
+  /** Warns of leading zeros in a slice of type FQDN, the only place where validation accepts them. */
   private static void names(EndpointSliceField slice, Findings found) {
     if (slice.addressType().is("FQDN")) {
       slice.endpoints().stream().flatMap(endpoint -> endpoint.addresses().stream()).forEach(name ->

@@ -90,7 +90,7 @@ public final class PodWarnings {
     }
   }
 
-  /** A second definition is intended if it extends the first one: {@code $(PATH):/opt}. */
+  /** Warns of repeated variables, unless the later one extends the earlier: {@code $(PATH):/opt}. */
   private static void variables(ListField<EnvVarField> variables, Findings found) {
     var seen = new HashSet<String>();
     for (var variable : variables) {

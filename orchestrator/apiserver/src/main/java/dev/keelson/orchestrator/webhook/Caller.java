@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.keelson.orchestrator.types.admissionregistration.v1.WebhookClientConfig;
 import java.time.Duration;
 
-/** Sends a review to a webhook server and returns its response. */
+/** Sends a review to a webhook server and returns its response. Implementations must be thread-safe. */
 @FunctionalInterface
 public interface Caller {
   /**

@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Diagnoses a pod. */
+/** Finds out why a pod is not ready. */
 final class PodSymptoms {
   /** Pulling an image, passing a first probe and stopping may each take this long. */
   private static final Duration GRACE = Duration.ofMinutes(2);

@@ -4,12 +4,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 
-/**
- * Why one version of an object is not ready. It holds times instead of a verdict, so it stays true as time passes.
- *
- * @param failsAt when normal progress turns into a failure
- * @param expiresAt when the symptom is no longer shown
- */
+/** Why one version of an object is not ready. It holds deadlines, not a state, so it can be cached. */
 record Symptom(String reason, String message, Instant failsAt, Instant expiresAt) {
   /** How long a failed Job or pod is reported, since it stays until somebody deletes it. */
   static final Duration FAILURE_SHOWN = Duration.ofDays(1);

@@ -36,7 +36,7 @@ import org.slf4j.LoggerFactory;
 public final class ControlLoop implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(ControlLoop.class);
 
-  /** With the usual backoff, these attempts take about five seconds. */
+  /** With the default backoff, these attempts take about five seconds. */
   private static final int STALE_FAILURES_MAX = 10;
 
   private final Controller controller;
@@ -178,8 +178,8 @@ public final class ControlLoop implements AutoCloseable {
   }
 
   /**
-   * Conflicts, and a missing object for a few seconds, are routine: they only mean that the cache was stale. If the
-   * failure lasts, what is missing is another object with the same name.
+   * Whether the failure only means that the cache was stale: a conflict, or for a few seconds a 404 for the key's name.
+   * A lasting 404 concerns another object with the same name.
    */
   static boolean isStaleCache(ObjectKey key, Refusal refusal, int failures) {
     boolean isDeleted = refusal.reason() == Reason.NOT_FOUND

@@ -31,7 +31,7 @@ public final class Gathering {
     this.clock = clock;
   }
 
-  /** Like {@link Sources#on}, but gathers the keys. It computes those of both versions before it enqueues any. */
+  /** Like {@link Sources#on}, but delays keys under load. Computes the keys of both versions before enqueuing any. */
   public <T extends ApiObject> void on(Sources sources, ObjectType<T> type, Function<T, Stream<ObjectKey>> keysOf) {
     sources.on(type, (before, after) -> Stream.concat(before.stream(), after.stream()).flatMap(keysOf)
         .distinct().toList().forEach(key -> wake(sources, key)));
@@ -47,7 +47,7 @@ public final class Gathering {
     }
   }
 
-  /** Records a change, and returns the delay for its key: up to a second under load, and at least {@code usual}. */
+  /** Records a change, and returns the delay for its key: up to a second under load, and at least the minimum. */
   public synchronized Duration delay(ObjectKey key, Duration usual) {
     var now = clock.instant();
     if (now.isBefore(windowStart) || !now.isBefore(windowStart.plus(WINDOW))) {

@@ -12,7 +12,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** The watches that add keys to a controller's queue. */
+/** The watches that add keys to a controller's queue. Listeners run on the informers' threads. */
 public interface Sources {
   /** Enqueues the keys of both the old and the new version whenever an object of this type changes. */
   void on(ResourceType type, Function<ObjectNode, Stream<ObjectKey>> keys);
@@ -31,10 +31,8 @@ public interface Sources {
   /** Stops watching this type, and drops its cached objects. */
   void off(ResourceType type);
 
-  /** Enqueues a key. */
   void wake(ObjectKey key);
 
-  /** Enqueues a key after a delay. */
   void wakeAfter(ObjectKey key, Duration delay);
 
   /** Adds these keys periodically, even without changes. Call it before {@link Controller#watch} returns. */

@@ -297,7 +297,7 @@ final class Cycle implements AutoCloseable {
     }
   }
 
-  /** An attempt starts when the queue returns the pod, and is counted before the pod is added again or removed. */
+  /** Updates the attempt metrics. Call it before the pod is requeued or removed, which drops its start time. */
   private void ended(Optional<QueuedPod> queued, Pod object, Result result) {
     queued.map(QueuedPod::tried).ifPresent(since -> dependencies.metrics().attempted(
         Observation.schedulerName(object), result, Duration.between(since, dependencies.clock().instant())));

@@ -98,7 +98,7 @@ public final class LiveExplainer implements AutoCloseable {
     informers = open;
     var nodes = open.of(Node.TYPE);
     var pods = open.of(Pod.TYPE);
-    // An explanation should not depend on the load of this server, so only its steps limit the search for devices.
+    // An explanation should not depend on the load of this server, so the device search gets no timeout.
     var devices = new InformedDevices(open, InstantSource.fixed(Instant.EPOCH));
     var cluster = new InformedCluster(open, new InformedVolumes(open), devices);
     if (DynamicResources.concerns(explained)) {

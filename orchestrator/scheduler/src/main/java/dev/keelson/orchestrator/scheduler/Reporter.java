@@ -33,7 +33,6 @@ final class Reporter {
     }
   }
 
-  /** Marks a pod as the victim of a preemption. */
   void disrupted(Pod pod, String message) {
     var condition = condition("DisruptionTarget", "True", "PreemptionByScheduler", message);
     if (!has(pod, condition)) {
@@ -41,7 +40,6 @@ final class Reporter {
     }
   }
 
-  /** Clears a pod's nominated node. */
   void preemptionEnded(ObjectKey pod) {
     var body = Pod.empty();
     body.editStatus().setNull(PodStatus.NOMINATED_NODE_NAME_FIELD);

@@ -131,7 +131,7 @@ final class VolumeBinder {
     return List.copyOf(ended);
   }
 
-  /** Stops waiting for the volumes of a pod. */
+  /** Drops the reservations of a pod's claims. */
   void settle(PodInfo pod) {
     pod.demand().claims().forEach(claim -> volumes.settle(new ObjectKey(pod.id().namespace(), claim.name())));
   }

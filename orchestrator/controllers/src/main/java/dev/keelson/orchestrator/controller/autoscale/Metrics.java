@@ -51,7 +51,7 @@ final class Metrics {
       return String.valueOf(getMessage());
     }
 
-    /** The message if the autoscaler fails as a whole. */
+    /** The message for the FailedComputeMetricsReplicas event. */
     String chain() {
       return chain;
     }

@@ -26,7 +26,6 @@ record ValuePlan(long value, long target, Tolerance tolerance) {
     return tolerance.admits(ratio) ? current : (int) Math.ceil((double) value / target);
   }
 
-  /** Returns the value per pod. */
   long each(int current) {
     return current == 0 ? value : Math.ceilDiv(value, current);
   }

@@ -70,12 +70,7 @@ public final class AddressPool {
     return ranges.stream().anyMatch(range -> range.contains(IpNumber.of(address)));
   }
 
-  /**
-   * Returns the first free address.
-   *
-   * @param six whether an IPv6 address is wanted
-   * @param taken the allocated addresses, as {@link IpNumber} formats them
-   */
+  /** Returns the first address that is not in {@code taken}, whose entries are formatted by {@link IpNumber}. */
   Optional<String> free(boolean six, Set<String> taken) {
     for (var range : ranges) {
       for (var next = range.first(); next.isSix() == six && range.contains(next); next = next.plus(1)) {

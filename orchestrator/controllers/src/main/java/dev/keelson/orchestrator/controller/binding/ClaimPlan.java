@@ -54,7 +54,6 @@ final class ClaimPlan {
             "ClaimMisbound", "Two claims are bound to the same volume, this one is bound incorrectly");
   }
 
-  /** Plans for a claim that names its volume. */
   private ClaimStep named() {
     var volume = volume();
     if (volume.isEmpty()) {

@@ -7,7 +7,7 @@ sealed interface VolumeStep {
   /** Only sets the volume's phase. */
   record Phase(PersistentVolumePhase phase) implements VolumeStep {}
 
-  /** The volume's claim must be reconciled again. */
+  /** Does nothing: the reconciliation of the claim completes the binding. */
   record WakeClaim() implements VolumeStep {}
 
   /** Unbinds the volume, because its claim is bound to another. */

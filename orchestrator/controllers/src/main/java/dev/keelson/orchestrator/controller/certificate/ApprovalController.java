@@ -80,7 +80,7 @@ public final class ApprovalController implements Controller {
     }).orElse(Outcome.SETTLED);
   }
 
-  /** A request that breaks the rules stays pending, so that an administrator can approve it. */
+  /** Approves a serving certificate, or leaves the request pending for an administrator if it breaks the rules. */
   private Outcome reviewServing(Request request) {
     var node = request.user().substring(Names.NODE_PREFIX.length());
     var objection = ServingRules.objection(node, request.parsed().names(), nodes, apiAddresses());
@@ -145,7 +145,7 @@ public final class ApprovalController implements Controller {
         + " that node, stop it and wait until it is NotReady, or run: kubectl delete node " + node;
   }
 
-  /** After a restore, the condition is that of the backup until the node's agent reports. */
+  /** Ignores a Ready condition restored from a backup, until the node's agent reports again. */
   private boolean isReady(String node) {
     return nodes.get(ObjectKey.of(node))
         .filter(object -> !RestoreNotice.isUnclaimed(object) && object.status().isTrue("Ready")).isPresent();

@@ -91,7 +91,7 @@ public final class CronJobController implements Controller {
     return matters ? client.get(CronJob.TYPE, ObjectKey.of(cached)) : cached;
   }
 
-  /** Whether a job can be started now if no other jobs are running than the known ones. */
+  /** Whether a job is due now, assuming that only the cached jobs are running. */
   private static boolean mayStart(CronJob cronJob, List<Job> cachedJobs, Instant now) {
     var unobserved = uids(ActiveJobs.missing(cronJob, cachedJobs).stream());
     return CronPlan.of(cronJob, ActiveJobs.of(cronJob, cachedJobs, unobserved), now).start().isPresent();

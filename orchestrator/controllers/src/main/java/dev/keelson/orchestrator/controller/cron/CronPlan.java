@@ -91,7 +91,6 @@ record CronPlan(
     return MissedRun.since(earliest.isAfter(since) ? earliest : since, now, timetable);
   }
 
-  /** Whether the run of that time has begun already. */
   private static boolean isDone(CronJob cronJob, ActiveJobs activeJobs, Instant time) {
     var name = JobCreation.jobName(cronJob, time);
     return cronJob.status().lastScheduleTime().filter(time::equals).isPresent()

@@ -42,7 +42,7 @@ final class DaemonActions {
     this.failures = failures;
   }
 
-  /** Deletes superfluous pods and creates missing ones; the update only continues when there is nothing to do. */
+  /** Deletes superfluous pods and creates missing ones. If there are none, continues the rolling update. */
   Work carryOut(Fleet fleet) {
     var plan = DaemonPlan.of(fleet);
     var deletions = new ArrayList<>(plan.deletions());

@@ -18,7 +18,7 @@ final class DaemonPodForm {
     pod.editMetadata().editLabels().put(DaemonPod.HASH, hash);
     var spec = pod.editSpec();
     spec.setTolerations(Tolerations.of(set).all());
-    // The old terms have already decided which node is right; the scheduler only gets the result.
+    // Replaces the template's node affinity, which was already applied to choose the node.
     var named = NodeSelectorRequirement.empty()
         .setKey("metadata.name").setOperator(NodeSelectorOperator.IN).setValues(List.of(node));
     spec.editAffinity().editNodeAffinity().setRequiredDuringSchedulingIgnoredDuringExecution(

@@ -29,7 +29,7 @@ final class FailureMemory {
     }
   }
 
-  /** The time until a failed pod on the node may be replaced. Returning zero counts the failure. */
+  /** Returns the time until a failed pod may be replaced. If that is zero, also starts a longer backoff. */
   Duration waiting(ObjectKey set, String node, Instant now) {
     var pauses = sets.computeIfAbsent(set, _ -> new HashMap<>());
     pauses.values().removeIf(pause -> pause.isForgotten(now));

@@ -100,7 +100,7 @@ public final class ClaimReleaseController implements Controller {
         .filter(pod -> !isFinished(pod)).isPresent();
   }
 
-  /** The garbage collector deletes the claims of pods that no longer exist. */
+  /** False if the pod no longer exists: the garbage collector then deletes the claim. */
   private boolean isOfFinishedPod(ResourceClaim claim) {
     return claim.controller().flatMap(owner -> cached(claim, owner.name(), owner.uid()))
         .filter(ClaimReleaseController::isFinished).isPresent();

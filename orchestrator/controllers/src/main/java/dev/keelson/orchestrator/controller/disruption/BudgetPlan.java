@@ -87,7 +87,6 @@ final class BudgetPlan {
     return evicted;
   }
 
-  /** Returns the delay until the next eviction expires. */
   Optional<Duration> untilNextEnd() {
     return pods.stream()
         .filter(pod -> !pod.isDeleting())

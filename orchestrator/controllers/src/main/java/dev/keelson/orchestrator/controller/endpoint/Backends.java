@@ -34,7 +34,7 @@ final class Backends {
         .map(ObjectKey::of);
   }
 
-  /** Whether the pod can serve at all, now or when it is ready. */
+  /** Whether the pod belongs in the endpoints, ready or not. */
   static boolean isServing(Pod pod, boolean alsoTerminating) {
     boolean addressed = !pod.status().podIP().isEmpty() || !pod.status().podIPs().isEmpty();
     return !PodPhases.isEnded(pod) && addressed && (alsoTerminating || !pod.isDeleting());

@@ -23,7 +23,7 @@ final class ServiceHints {
     this.events = events;
   }
 
-  /** Whether the service requests topology aware routing. The older annotation takes precedence. */
+  /** Reads both annotations; the older one takes precedence. */
   static boolean isAutomatic(Service service) {
     var annotations = service.metadata().annotations();
     return annotations.find("service.kubernetes.io/topology-aware-hints")

@@ -94,7 +94,7 @@ final class Graph {
     return all;
   }
 
-  /** Whether there is an object with this uid in another namespace. */
+  /** Whether an object of the reference's kind has its UID, in any namespace. */
   boolean livesElsewhere(OwnerReference reference) {
     return resource(reference).map(resource -> followed.get(resource.type().toString())).stream()
         .anyMatch(known -> known.objects.hasUid(reference.uid()));

@@ -11,12 +11,10 @@ import java.util.Optional;
  * condition is written (KEP-3939, KEP-4368).
  */
 record Ending(boolean isFailure, String reason, String message) {
-  /** Returns the type of the interim condition. */
   String announcement() {
     return isFailure ? Jobs.FAILURE_TARGET : Jobs.SUCCESS_CRITERIA_MET;
   }
 
-  /** Returns the type of the final condition. */
   String declaration() {
     return isFailure ? Jobs.FAILED : Jobs.COMPLETE;
   }

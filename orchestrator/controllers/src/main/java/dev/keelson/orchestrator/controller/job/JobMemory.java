@@ -40,7 +40,7 @@ final class JobMemory {
     written.put(ObjectKey.of(job), job);
   }
 
-  /** Records that a pod's finalizer was removed. */
+  /** Records that a pod's finalizer was removed, which this package calls releasing the pod. */
   void released(ObjectKey job, String uid) {
     released.computeIfAbsent(job, _ -> ConcurrentHashMap.newKeySet()).add(uid);
   }

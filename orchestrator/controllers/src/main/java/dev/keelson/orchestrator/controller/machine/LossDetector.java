@@ -13,10 +13,9 @@ import java.util.function.Supplier;
 /**
  * Decides whether one machine is dead, from what one server observes. Does no I/O. Thread-safe.
  *
- * <p>A machine is dead if it is silent now, another machine confirms that, and it has shown no sign of life since. A
- * sign of life starts a new inquiry, which is a round of probes by other machines. The verdict takes a second if the
- * machine responded just before. Otherwise it waits for a missed heartbeat, because a firewall may hide a healthy
- * machine from all probes.
+ * <p>A machine is dead if it ignores this server's probes, a peer confirms that, and it has shown no sign of life
+ * since. Each sign of life starts a new inquiry: a round of probes by peers. The verdict takes a second if the machine
+ * responded just before. Otherwise it waits for a missed heartbeat, as a firewall may block all probes.
  */
 public final class LossDetector {
   private static final Duration SILENCE_MIN = Duration.ofSeconds(1);

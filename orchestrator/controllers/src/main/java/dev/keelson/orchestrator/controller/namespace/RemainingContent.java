@@ -28,7 +28,6 @@ record RemainingContent(
     finalizers = Collections.unmodifiableSortedMap(new TreeMap<>(finalizers));
   }
 
-  /** Whether the namespace is known to be empty. */
   boolean isNothing() {
     return undiscovered.isEmpty() && failures.isEmpty() && resources.isEmpty();
   }

@@ -22,8 +22,8 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Sets the node of a dead machine to Unknown, and evicts its stateless pods. In between, the
- * {@link NodeLifecycleController} marks the pods as not ready, and taints the node at Kubernetes' pace. Runs on
- * ControlLoop workers.
+ * {@link NodeLifecycleController} marks the pods as not ready, and taints the node within Kubernetes' rate limit. Runs
+ * on ControlLoop workers.
  */
 public final class MachineLossController implements Controller {
   public static final String NAME = "machine-loss";

@@ -48,7 +48,10 @@ final class NodeFencer {
     this.volumesOf = volumesOf;
   }
 
-  /** The arguments may be stale. The pods must not be read again after the revocation: the node may be back. */
+  /**
+   * Fences or unfences the node if due. The arguments may be stale, but the pods must not be read again after the
+   * revocation: the node may be back.
+   */
   Outcome check(Node node, Lease lease, List<Pod> pods) {
     var remaining = expiry.remaining(lease, time.monotonicNanos());
     if (FencedNodes.isFenced(node) && lease.isPresent() && !FencingLease.isRevoked(lease)) {
@@ -132,7 +135,7 @@ final class NodeFencer {
     }
   }
 
-  /** A Job may keep its finalizer on a pod until the pod has a final phase. */
+  /** Sets the phase to Failed, because a Job may keep its finalizer on a pod until the pod has a final phase. */
   private void fail(Pod pod, String evidence) {
     var status = pod.editStatus().setPhase(PodPhase.FAILED);
     var disrupted = new Condition("DisruptionTarget", "True", "DeletionByFencing", evidence);

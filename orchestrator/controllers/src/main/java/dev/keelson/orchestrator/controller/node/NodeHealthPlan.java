@@ -13,7 +13,6 @@ final class NodeHealthPlan {
 
   private NodeHealthPlan() {}
 
-  /** Returns a copy of the node in which the kubelet's conditions are Unknown. */
   static Node silent(Node node, Instant now) {
     var silent = node.copy();
     var status = silent.editStatus();

@@ -53,7 +53,7 @@ public final class NodeLifecycleController implements Controller {
   /** Returns the nodes to check periodically: those that are silent or not Ready. Watch events cover the others. */
   private Stream<ObjectKey> suspects() {
     var now = clock.instant();
-    var _ = heartbeats.zones(now); // also notices that this process is running
+    var _ = heartbeats.zones(now); // keeps Heartbeats from assuming that this process was paused
     return nodes.all().stream().filter(node -> heartbeats.isSilent(node, now) || !node.status().isTrue("Ready"))
         .map(ObjectKey::of);
   }

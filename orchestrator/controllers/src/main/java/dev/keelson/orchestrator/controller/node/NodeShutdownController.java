@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 
 /**
  * Evicts the stateless pods of a node that has announced its shutdown. The node stops them anyway, so neither
- * disruption budgets nor the pace of evictions apply. Runs on ControlLoop workers.
+ * disruption budgets nor the eviction rate limit apply. Runs on ControlLoop workers.
  */
 public final class NodeShutdownController implements Controller {
   public static final String NAME = "node-shutdown";

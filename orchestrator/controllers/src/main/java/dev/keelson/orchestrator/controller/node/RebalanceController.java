@@ -105,7 +105,7 @@ public final class RebalanceController implements Controller {
     return new Replicas(set, pods.controlledBy(set.uid()), deployment, hasRival);
   }
 
-  /** The surge pod alone would satisfy a budget that is meant to forbid all voluntary evictions. */
+  /** Checks budgets before the move, as the surge pod would satisfy one that is meant to forbid all evictions. */
   private boolean mayMove(Pod pod) {
     return budgets.inNamespace(pod.namespace()).stream().noneMatch(budget -> budget.spec().hasSelector()
             && LabelSelector.of(budget.spec().selector()).matches(pod.metadata().labels())

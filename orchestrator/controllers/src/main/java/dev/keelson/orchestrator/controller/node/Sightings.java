@@ -33,7 +33,7 @@ record Sightings(String pod, Map<String, Instant> byTaint) {
     return Optional.ofNullable(byTaint.get(id(taint))).orElseThrow();
   }
 
-  /** A node that was not ready and is now unreachable has been down all the time. */
+  /** The not-ready and unreachable taints share an ID, so that a change between them keeps the time. */
   private static String id(Taint taint) {
     return Taints.isOfNodeDown(taint) ? "" : taint.key() + "=" + taint.value();
   }

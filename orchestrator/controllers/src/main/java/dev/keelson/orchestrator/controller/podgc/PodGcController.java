@@ -148,7 +148,7 @@ public final class PodGcController implements Controller {
     client.delete(Pod.TYPE, ObjectKey.of(pod), Deletion.usual().graceSeconds(0).ifUid(pod.uid()));
   }
 
-  /** A failure with one pod must not affect the others. */
+  /** Returns a refusal instead of throwing it, so that one pod does not block the others. */
   private static Optional<RuntimeException> attempt(Runnable work) {
     try {
       work.run();

@@ -23,7 +23,7 @@ public final class Orphans<T extends ApiObject> {
     this.objects = objects;
   }
 
-  /** Must be called for each added, changed or deleted object. */
+  /** Must be called for each added or changed object. */
   public void noted(T object) {
     var key = ObjectKey.of(object);
     if (OwnerReferences.controllerUid(object).isEmpty()) {

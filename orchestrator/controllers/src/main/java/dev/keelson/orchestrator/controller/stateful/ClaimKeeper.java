@@ -37,7 +37,6 @@ final class ClaimKeeper {
         .findFirst();
   }
 
-  /** Creates the missing claims of an ordinal. */
   void ensure(StatefulSet set, int ordinal) {
     for (var template : set.spec().volumeClaimTemplates()) {
       if (find(set, template, ordinal).isEmpty()) {

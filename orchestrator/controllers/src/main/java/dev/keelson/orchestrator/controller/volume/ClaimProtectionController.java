@@ -45,7 +45,7 @@ public final class ClaimProtectionController implements Controller {
     return Outcome.SETTLED;
   }
 
-  /** Whether a pod uses the claim. Confirms a no with the API server, because the cache may lack a new pod. */
+  /** Whether a pod uses the claim. Also lists pods from the API server, as the cache may lack a new pod. */
   private boolean isUsed(PersistentVolumeClaim claim) {
     var namespace = claim.namespace();
     return isUsed(claim, pods.inNamespace(namespace)) || isUsed(claim, client.list(Pod.TYPE, Selection.of(namespace)));

@@ -22,7 +22,7 @@ final class BackupLocks {
     this.state = state;
   }
 
-  /** Acquires the locks; empty if another backup still holds one after {@code limit}. */
+  /** Acquires the locks; empty if another backup still holds one after the timeout. */
   Optional<Closeable> take(boolean withVolumes, Duration limit) throws IOException, InterruptedException {
     var volumes = withVolumes ? state.lock("volumes-lock", limit) : Optional.<Closeable>of(() -> { });
     if (volumes.isEmpty()) {

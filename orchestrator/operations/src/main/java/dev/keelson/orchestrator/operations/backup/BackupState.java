@@ -64,7 +64,7 @@ public final class BackupState {
    */
   record Incomplete(Good backup, boolean distributed) {}
 
-  /** A rehearsal that has succeeded. */
+  /** A successful test restore. */
   public record Rehearsed(String time, String file) {
     public Rehearsed {
       var _ = Instant.parse(time);
@@ -212,7 +212,7 @@ public final class BackupState {
     }
   }
 
-  /** Takes a file lock, released at the latest when the process exits; empty if it is busy for {@code limit}. */
+  /** Takes a file lock, released at the latest when the process exits; empty if it stays busy until the timeout. */
   Optional<Closeable> lock(String name, Duration limit) throws IOException, InterruptedException {
     createDirectory();
     var file = directory.resolve(name);

@@ -43,7 +43,7 @@ final class Draft extends OutputStream {
         PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
   }
 
-  /** {@code prefix} is the same for all backups of a server, so a draft replaces the one that a crash has left. */
+  /** {@code prefix} is the same for all backups of a server, so the file that a crash has left is replaced. */
   static Draft create(Path directory, String prefix, DiskSpace space, Consumer<String> progress) {
     try {
       return new Draft(directory, directory.resolve("." + prefix + "partial"), space, progress);
@@ -87,7 +87,7 @@ final class Draft extends OutputStream {
     }
   }
 
-  /** Renames the draft durably. Never replaces an existing file. */
+  /** Renames the file durably. Never replaces an existing file. */
   Path keepAs(String name) throws IOException {
     var kept = directory.resolve(name);
     AtomicFile.commitNew(file, kept);

@@ -25,16 +25,12 @@ record SavePlan(Volumes volumes, String reason, Duration reuse, Optional<Good> l
 
   record StoreOnly() implements Coverage {}
 
-  /**
-   * @param claims the missing claims and the cause, as text
-   */
+  /** {@code claims} describes the missing claims and the cause. */
   record Lacking(String claims) implements Coverage {}
 
   sealed interface Step {}
 
-  /**
-   * @param since copies made after this moment are reused
-   */
+  /** Copies the volumes, but reuses copies created after {@code since}. */
   record CopyVolumes(Moment since) implements Step {}
 
   record SaveStore(String reason, Coverage coverage) implements Step {}
@@ -42,9 +38,7 @@ record SavePlan(Volumes volumes, String reason, Duration reuse, Optional<Good> l
   /** Uploads the backup, checks the volumes' repositories, and deletes what is old. */
   record Distribute(Good backup, Coverage coverage) implements Step {}
 
-  /**
-   * @param endsFailure whether the recorded failure is cleared
-   */
+  /** Finishes the backup, and clears the recorded failure if {@code endsFailure}. */
   record Succeed(Good backup, boolean endsFailure) implements Step {}
 
   /** @param saved see {@link BackupState.Failure} */

@@ -84,7 +84,7 @@ public final class Saver {
     return new Saver(writer, Optional.of(backups), wait);
   }
 
-  /** Waits up to {@code limit} for another backup of this server. */
+  /** Takes the lock, and throws if another backup of this server holds it until the timeout. */
   public Closeable lock(Duration limit) throws IOException, InterruptedException {
     return locks.take(volumes.isPresent(), limit).orElseThrow(BackupLocks::busy);
   }
@@ -339,7 +339,7 @@ public final class Saver {
     return Optional.of(new VolumeBackups.Series(owner(targets), retained, order.interval()));
   }
 
-  /** Saves a backup that retention leaves alone. {@code location} is a file, a directory or an {@code s3://} URL. */
+  /** Saves a backup that retention never deletes. {@code location} is a file, a directory or an {@code s3://} URL. */
   public Saved saveAs(String location, BackupFlags targets) throws IOException, InterruptedException {
     if (S3Url.isOne(location)) {
       var url = S3Url.parse(location);

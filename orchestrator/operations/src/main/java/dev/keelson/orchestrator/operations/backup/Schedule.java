@@ -27,7 +27,7 @@ import org.slf4j.LoggerFactory;
 final class Schedule {
   private static final Logger LOG = LoggerFactory.getLogger(Schedule.class);
 
-  /** A brief fault should not leave the cluster degraded for minutes. The first tick after the delay retries. */
+  /** Starts short, so that a brief fault does not degrade the cluster for minutes. Retries wait for a tick. */
   private static final Backoff RETRIES = new Backoff(Duration.ofSeconds(30), Duration.ofMinutes(5));
   /** How long a backup may be due before that is a problem. */
   private static final Duration GRACE = Duration.ofHours(1);
@@ -77,7 +77,7 @@ final class Schedule {
     return Optional.ofNullable(unrecorded).or(state::failure);
   }
 
-  /** Counts from when this process saw it due, so that a machine that was off or suspended is not overdue at once. */
+  /** Counts from when this process first found a backup due, so time spent off or suspended does not count. */
   boolean isOverdue() {
     var since = dueSince;
     return since != null && clock.instant().isAfter(since.plus(GRACE));

@@ -31,7 +31,7 @@ record StoreWriter(ServerFiles files, Saver.Source source, DiskSpace space, Inst
     Consumer<String> progress) {
   private static final String KUBE_SYSTEM = "/registry/namespaces/kube-system";
 
-  /** Keeps a draft that was read back, and returns its location. */
+  /** Moves a verified backup to its final location, and returns that location. */
   @FunctionalInterface
   interface Keeper {
     String keep(Draft draft, String standardName) throws IOException;

@@ -24,9 +24,7 @@ record VolumeWait(BackupLocks locks, Duration first, Duration period, Task saveS
     void run() throws InterruptedException;
   }
 
-  /**
-   * @param interval the backup interval; zero for a manual backup
-   */
+  /** {@code interval} is zero for a manual backup. */
   static VolumeWait beforeBackup(BackupLocks locks, Duration interimAfter, Duration interval, Task saveStore) {
     return new VolumeWait(locks, interimAfter, period(interval), saveStore);
   }

@@ -19,7 +19,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Explains what a profile's filters say about a pod in a snapshot. Pure functions. */
+/** Explains the results of a profile's filters for a pod in a snapshot. Pure functions. */
 public final class Explainer {
   private static final int HEADLINE_PROBLEMS_MAX = 3;
 

@@ -3,7 +3,7 @@ package dev.keelson.orchestrator.scheduler.plugin;
 import dev.keelson.orchestrator.scheduler.snapshot.PodInfo;
 import dev.keelson.orchestrator.scheduler.snapshot.Snapshot;
 
-/** Decides which nodes cannot run a pod, and why. */
+/** Decides which nodes cannot run a pod, and why. Implementations must be immutable. */
 public interface Filter {
   /** Returns the plugin's name in a KubeSchedulerConfiguration. */
   String name();

@@ -5,7 +5,7 @@ import dev.keelson.orchestrator.scheduler.snapshot.PodInfo;
 import dev.keelson.orchestrator.scheduler.snapshot.Snapshot;
 import java.util.List;
 
-/** Scores feasible nodes for a pod. */
+/** Scores feasible nodes for a pod. Implementations must be immutable. */
 public interface Score {
   long BEST = 100;
 

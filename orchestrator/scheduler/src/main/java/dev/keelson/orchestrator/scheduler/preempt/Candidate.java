@@ -17,7 +17,7 @@ import java.util.List;
  * @param violations how many of these evictions would violate a disruption budget
  */
 record Candidate(NodeInfo node, List<PodInfo> victims, int violations) {
-  /** The more important first: priority, then age. */
+  /** By priority, then age. */
   static final Comparator<PodInfo> IMPORTANCE =
       comparingInt(PodInfo::priority).reversed().thenComparing(pod -> pod.placement().since());
 

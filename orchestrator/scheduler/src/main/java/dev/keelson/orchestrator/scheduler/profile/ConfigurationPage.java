@@ -9,7 +9,7 @@ import dev.keelson.orchestrator.types.kubescheduler.v1.PluginConfig;
 import java.util.LinkedHashSet;
 import java.util.Map;
 
-/** Builds the {@code /configz} page: the settings that apply, with the names of kube-scheduler's own fields. */
+/** Builds the {@code /configz} response: the settings that apply, with the names of kube-scheduler's own fields. */
 public final class ConfigurationPage {
   private ConfigurationPage() {}
 

@@ -80,7 +80,7 @@ public final class SchedulingQueue {
     }
   }
 
-  /** Whether the change affects scheduling. The scheduler's own writes to a pod do not. */
+  /** False for the scheduler's own writes to a pod. */
   private static boolean wantsOther(PodInfo before, PodInfo after) {
     return !before.id().equals(after.id()) || !before.demand().equals(after.demand())
         || !before.constraints().equals(after.constraints()) || before.priority() != after.priority();

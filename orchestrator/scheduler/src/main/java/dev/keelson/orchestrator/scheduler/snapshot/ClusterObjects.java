@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Provides other objects that the scheduler needs, besides pods and nodes, in their current state. */
+/** Provides other objects that the scheduler needs, besides pods and nodes, in their current state. Not thread-safe. */
 public interface ClusterObjects {
   /** A cluster with only pods and nodes. */
   ClusterObjects NOTHING = new PodsOnly();

@@ -89,7 +89,6 @@ public final class BackupFile implements AutoCloseable {
     return UnlockedBackup.of(name, () -> chunks.decrypting(from(bytes.length), name));
   }
 
-  /** Returns the error for a missing or wrong secret. */
   public UserError needsItsSecret() {
     return new UserError(name + " is encrypted with " + manifest().protection() + (manifest().needsPassphrase()
         ? ": give it with --passphrase-file"

@@ -24,9 +24,7 @@ record Header(Manifest manifest, String salt, String sealedKey) {
   private static final int FIXED_BYTES = MAGIC.length + 2 * Integer.BYTES;
   private static final int JSON_BYTES_MAX = 32 << 10;
 
-  /**
-   * @param bytes the header as stored in the file
-   */
+  /** A parsed header, with its bytes as stored in the file. */
   record Read(Header header, ByteBuffer bytes) {}
 
   byte[] encode() {

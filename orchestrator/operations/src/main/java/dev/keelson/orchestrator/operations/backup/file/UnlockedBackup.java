@@ -49,7 +49,7 @@ public final class UnlockedBackup {
     var _ = read(name, body, StoreState::check);
   }
 
-  /** Verifies the store, and returns whether it contains an ASCII text. The text's first letter must not recur. */
+  /** Verifies the store, and returns whether it contains an ASCII text. The text's first character must not recur. */
   public boolean verifyAndFind(String text) throws IOException {
     var search = new TextSearch(text);
     var _ = read(name, body, dump -> StoreState.check(new CheckedInputStream(dump, search)));

@@ -81,7 +81,7 @@ public record Copier(RestClient client, VolumeSettings settings, VolumeBackups.R
     return lacking.entrySet().stream().findFirst().map(first -> names(first.getValue()) + ": " + first.getKey() + rest);
   }
 
-  /** The namespaces take turns, so that one with many slow volumes does not keep all others waiting. */
+  /** Keeps a namespace with many slow volumes from delaying all others. */
   private static List<List<LocalClaim>> inTurns(List<List<LocalClaim>> groups) {
     var counts = new HashMap<String, Integer>();
     var turns = new TreeMap<Integer, List<List<LocalClaim>>>();

@@ -10,14 +10,10 @@ import java.util.stream.Stream;
 
 /** Decides which snapshots of one volume to delete after their check. Has no side effects. */
 record PrunePlan(List<Deletion> deletions) {
-  /**
-   * @param kept the intact snapshots that stay in the repository; the node checks again that they exist
-   */
+  /** {@code kept} are the intact snapshots that stay; the node checks again that they exist. */
   record Deletion(String node, List<String> snapshots, List<String> kept) {}
 
-  /**
-   * @param record the volume's record, with only the copies in the checked repository, newest first
-   */
+  /** {@code record} must have only the copies in the checked repository, newest first. */
   static PrunePlan of(BackupRecord record, Survey survey, VolumeBackups.Series series) {
     return new PrunePlan(deletions(record.copies(), own(record, series), survey, series.retained()));
   }

@@ -96,7 +96,7 @@ public record Verifier(RestClient client, S3Flags s3, Duration timeout, Consumer
     return record.copies().stream().anyMatch(each -> each.snapshot().equals(copy.snapshot()));
   }
 
-  /** Records a result. A snapshot that is no longer in the catalog was pruned, so it does not count as lost. */
+  /** A snapshot that is no longer in the catalog was pruned, so it does not count as lost. */
   private void note(BackupRecord now, Copy copy, String problem, String reread) {
     new Catalog(client).audit(now.volume(), copy.base(), audit -> {
       var lost = new ArrayList<>(audit.lost());

@@ -9,7 +9,7 @@ import java.util.Optional;
 
 /**
  * Copies, checks and prunes the volumes of a backup, which are kept in restic repositories. The owner of a copy is the
- * series of store backups whose retention decides when the copy is deleted.
+ * series of store backups whose retention decides when the copy is deleted. Calls block, one at a time.
  */
 public interface VolumeBackups {
   /** The owner of the copies that belong to named backups, which are never deleted. */

@@ -16,7 +16,7 @@ public final class ClusterChecks {
         .<Check<?>>flatMap(List::stream).toList();
   }
 
-  /** The check for stuck finalizers, which {@link #all} has only for common kinds. */
+  /** {@link #all} includes this check only for common kinds. */
   public static <T extends ApiObject> Check<T> ofAnyKind(ObjectType<T> type) {
     return DeletionChecks.of(type);
   }

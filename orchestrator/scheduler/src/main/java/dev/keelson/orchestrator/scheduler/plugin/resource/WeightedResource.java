@@ -4,7 +4,6 @@ import java.util.List;
 
 /** A resource with its weight in a score. */
 public record WeightedResource(String name, int weight) {
-  /** The default resources and weights. */
   public static final List<WeightedResource> USUAL =
       List.of(new WeightedResource("cpu", 1), new WeightedResource("memory", 1));
 }

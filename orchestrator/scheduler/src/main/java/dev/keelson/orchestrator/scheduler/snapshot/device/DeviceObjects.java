@@ -7,7 +7,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 
-/** Provides the objects of dynamic resource allocation in their current state. They must not be changed. */
+/** Provides the current objects of dynamic resource allocation, which must not be changed. Not thread-safe. */
 public interface DeviceObjects {
   Optional<ResourceClaim> resourceClaim(String namespace, String name);
 

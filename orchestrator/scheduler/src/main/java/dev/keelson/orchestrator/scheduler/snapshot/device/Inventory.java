@@ -33,7 +33,7 @@ public final class Inventory {
     pools.forEach(this::addByNode);
   }
 
-  /** Adds a pool. A node's slices that are complete count on their own, so another node cannot hide them by name. */
+  /** Adds a pool. A node's complete slices form their own pool, so another node cannot override them. */
   private void addByNode(String pool, List<ResourceSliceSpec> specs) {
     var ofNodes = new TreeMap<String, List<ResourceSliceSpec>>();
     specs.forEach(spec -> ofNodes.computeIfAbsent(nodeName(spec), _ -> new ArrayList<>()).add(spec));

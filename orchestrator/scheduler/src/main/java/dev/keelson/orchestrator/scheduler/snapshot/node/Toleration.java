@@ -24,7 +24,6 @@ public record Toleration(String key, boolean anyValue, String value, TaintEffect
     return anyValue || value.equals(taint.value());
   }
 
-  /** Whether the toleration applies to PreferNoSchedule taints. */
   public boolean isOfPreferences() {
     return effect == TaintEffect.UNSET || effect == TaintEffect.PREFER_NO_SCHEDULE;
   }
