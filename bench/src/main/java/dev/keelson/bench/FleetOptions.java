@@ -15,11 +15,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * The command line of {@code ./dev bench fleet}.
- *
- * @param sides the control planes to measure, one after the other
- */
+/** The command line of {@code ./dev bench fleet}. {@code sides} are the control planes, measured in turn. */
 record FleetOptions(FleetBench bench, List<Contestant> sides, Comparison figures, Report report) {
   private static final int NODES = 1_000;
   private static final int PODS = 10_000;

@@ -29,7 +29,7 @@ import org.slf4j.LoggerFactory;
  */
 final class AgentLife {
   private static final Logger LOG = LoggerFactory.getLogger(AgentLife.class);
-  /** A start that still waits for a server, the network or the runtime counts as done, so that no boot hangs. */
+  /** After this time, systemd is told READY even if the agent still waits, so that the boot does not hang. */
   private static final Duration START_MAX = Duration.ofSeconds(10);
   /** Less than the time that the health port gives a request. */
   private static final Duration HEALTH_MAX = Duration.ofSeconds(4);

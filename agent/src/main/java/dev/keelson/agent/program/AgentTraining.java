@@ -38,7 +38,8 @@ public final class AgentTraining {
       var _ = joining.ensureMember(ticket);
       var _ = joining.ensureMember(ticket); // as after a restart
     } catch (UserError late) {
-      // A training has the lowest priority, so the server may sign the token too late. That only trains less.
+      // Ignored: training runs at the lowest priority, so the server may sign the token too late. Fewer classes are
+      // cached then.
     }
   }
 }

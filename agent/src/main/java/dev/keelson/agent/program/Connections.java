@@ -34,7 +34,6 @@ import java.util.function.Consumer;
 
 /** Starts the pod network, service proxy, network policies and load balancer addresses, on the thread "start". */
 final class Connections {
-  /** The default directory of container runtimes for network configurations. */
   static final Path NETWORKS = Path.of("/etc/cni/net.d");
 
   static final Path DNS_HANDOVER = Path.of("/run/keelson/dns.sock");
@@ -46,7 +45,7 @@ final class Connections {
   private final Readiness readiness;
   private final Consumer<Throwable> fault;
 
-  /** Completes when the objects are those of the API, and not of the node's saved state. */
+  /** Completes when the informers have synced with the API server, rather than with the node's saved state. */
   private final CompletableFuture<Void> current;
 
   Connections(AgentSettings settings, ApiClient client, SecureRandom random, EventRecorder events,

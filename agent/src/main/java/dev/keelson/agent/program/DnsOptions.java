@@ -19,7 +19,7 @@ final class DnsOptions {
     return NodeResolvers.of(resolvConf);
   }
 
-  /** The default file may be missing until the network is up; another one that is missing is probably mistyped. */
+  /** Rejects a missing or unreadable file, except the default one, which may appear only when the network is up. */
   static final class Checked implements ITypeConverter<String> {
     @Override
     public String convert(String path) {

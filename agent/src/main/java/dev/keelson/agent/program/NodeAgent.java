@@ -304,7 +304,7 @@ final class NodeAgent {
     }
   }
 
-  /** Applies only to the agent's own containerd, because the shims of an external one are not the agent's. */
+  /** Does nothing with an external runtime, whose shims are not the agent's. */
   private void endOldShims(Path socket, Cri cri, CriContents contents) {
     if (settings.runtime().isEmpty()) {
       cri.onRemoved(parts.add(OldShims.start(socket, contents::sandboxIds, ForwardClock.SYSTEM))::removed);
@@ -370,7 +370,7 @@ final class NodeAgent {
     return runtime.getRuntimeName() + "://" + runtime.getRuntimeVersion().replaceFirst("~.*", "");
   }
 
-  /** While the node object is unknown, the checks that need it are skipped. */
+  /** Returns the admission checks. Those that need the Node are skipped while it is unknown. */
   private PodAdmission gate(TypedInformer<Node> nodes, RuntimeHealth health, NodeDevices devices) {
     boolean confines = AppArmor.isEnabled(MachinePaths.USUAL.sys());
     return (running, pod) -> OperatingSystem.refusal(pod)
@@ -383,7 +383,7 @@ final class NodeAgent {
         .map(refusal -> new Signal.PodRejected(refusal.reason(), refusal.message()));
   }
 
-  /** A node that was deleted and registers again may get another pod network. Call this before the network starts. */
+  /** Recreates sandboxes if the node registers again with another pod CIDR. Call it before the network starts. */
   private void followPodNetwork(TypedInformer<Node> nodes, PodNode node) {
     var before = FormerNetworks.configured(Connections.NETWORKS);
     var _ = nodes.listen((_, after) -> after.filter(object -> object.name().equals(settings.name()))

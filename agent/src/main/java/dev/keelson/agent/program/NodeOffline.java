@@ -114,7 +114,7 @@ final class NodeOffline {
     LOG.info("Registered as node {}", nodeName);
   }
 
-  /** Waits until the pods are those of the API. Any cleanup before that would remove the files of withheld pods. */
+  /** Waits for the sync with the API, only rotating logs: a cleanup would delete files of pods not started offline. */
   void awaitCurrent(Supplier<GarbageCollector> logRotation) {
     if (!current().isDone()) {
       try (var _ = logRotation.get()) {

@@ -61,12 +61,7 @@ public final class NodeReset {
   private final ContainerdRemoval containerd;
   private final Consumer<String> notices;
 
-  /**
-   * Changes nothing yet.
-   *
-   * @param dataDirectories at least one; they need not exist
-   * @param notices receives a message for each thing that is left in place
-   */
+  /** Changes nothing yet. Needs at least one data directory. {@code notices} is told what is left in place. */
   public NodeReset(List<Path> dataDirectories, Consumer<String> notices) throws IOException {
     this.dataDirectories = dataDirectories;
     this.baseline = NodeBaseline.read(dataDirectories.stream()

@@ -140,7 +140,7 @@ public final class RuntimeOptions {
           return text;
         }
       } catch (InvalidValue _) {
-        // The same remedy applies.
+        // Reported below.
       }
       throw new TypeConversionException("give a positive size such as 512Ki, 10Mi or 1Gi");
     }

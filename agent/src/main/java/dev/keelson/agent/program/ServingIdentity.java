@@ -34,7 +34,7 @@ final class ServingIdentity {
         client, ForwardClock.SYSTEM);
   }
 
-  /** The CA of the cluster's servers is also that of its users. */
+  /** Returns the CAs for client certificates: those of the kubeconfig, since one CA signs servers and users. */
   List<X509Certificate> authorities() throws IOException {
     return Kubeconfig.authorities(settings.cluster().kubeconfigs().getFirst());
   }

@@ -18,11 +18,7 @@ final class StopStep {
 
   private StopStep() {}
 
-  /**
-   * Returns when the work has finished or its time is over. After a timeout, the log shows where it waits.
-   *
-   * @param what completes "Timed out while ..."
-   */
+  /** Waits for the work up to {@code limit}. A timeout is logged as "while {@code what}", with a stack trace. */
   static void run(String what, Duration limit, Work work) throws InterruptedException {
     var thread = Threads.startPlatform(what, () -> {
       try {

@@ -38,7 +38,7 @@ final class VolumeFlags {
     return pauseLimit;
   }
 
-  /** restic and rsync count KiB in 32 bits. */
+  /** Accepts at most 1Ti, because restic and rsync count KiB in 32 bits. */
   static final class Bandwidth implements ITypeConverter<Long> {
     @Override
     public Long convert(String text) {
@@ -48,7 +48,7 @@ final class VolumeFlags {
           return bytes;
         }
       } catch (InvalidValue _) {
-        // The remedy is the same.
+        // Reported below.
       }
       throw new TypeConversionException(
           "\"" + text + "\" is not a bandwidth: give bytes per second from 1Ki to 1Ti, or 0 for no limit");

@@ -73,7 +73,7 @@ final class AdmittedPods {
     return true;
   }
 
-  /** Admits a new size, or says why not. A critical pod preempts others for it. */
+  /** Admits a new size, or returns why not. A critical pod preempts others to grow. */
   Optional<PendingResize> resize(RuntimePod pod, Pod resized) {
     admitted.removeIf(AdmittedPods::isOver);
     var others = admitted.stream().filter(other -> !other.equals(pod)).map(RuntimePod::pod).toList();

@@ -92,7 +92,7 @@ final class ContainerActions {
           signalSender.then(pod, () -> began(pod, running, begun));
         }
       } catch (ContainerWork.StartFailure failed) {
-        // A found container runs, although the runtime did not respond. The next attempt must not start a second one.
+        // A container from an earlier agent still runs, although this call failed. The retry must not start another.
         found.ifPresent(id -> signalSender.then(pod, () -> pod.returnFound(sandboxId.orElseThrow(), name, id)));
         signalSender.then(pod, () -> startFailed(pod, name, attempt, failed));
       } catch (CriFailure notStopped) {
@@ -166,7 +166,7 @@ final class ContainerActions {
         (reason, message) -> signalSender.warn(pod, container, reason, message));
   }
 
-  /** A container that does not run has exited, and the signal for that is on its way. */
+  /** Stops a container. Does nothing if it has already exited, because that is signalled anyway. */
   void halt(RuntimePod pod, ContainerSpec container, Duration grace) {
     pod.running(container.name()).ifPresent(running -> {
       var object = pod.pod();

@@ -116,7 +116,7 @@ final class CriRuntime implements PodRuntime<RuntimePod> {
     }
   }
 
-  /** The pod's status says what ran; the next periodic check shows whether it still does. */
+  /** Adopts the containers that the pod's status shows as running. The next relist checks whether they still are. */
   @Override
   public void adopt(RuntimePod pod) {
     if (pod.run().hasEnded()) {

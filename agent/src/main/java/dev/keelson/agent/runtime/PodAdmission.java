@@ -10,11 +10,7 @@ import java.util.Optional;
 /** Decides whether the node accepts a pod. The worker "pod lifecycle" calls it, so it must not block. */
 @FunctionalInterface
 public interface PodAdmission {
-  /**
-   * Returns why the pod is rejected, or empty if it is admitted.
-   *
-   * @param running the other pods that were admitted and have not terminated
-   */
+  /** Returns why the pod is rejected, if it is. {@code running} are the other admitted pods that have not ended. */
   Optional<Signal.PodRejected> refusal(Collection<Pod> running, Pod pod);
 
   /** Returns the running pods to preempt, provided that the pod is admitted without them. */

@@ -99,7 +99,7 @@ public final class PodNode implements AutoCloseable {
     loop.post(() -> lifecycle.podChanged(before, after));
   }
 
-  /** The informer has delivered all pods: removes what is left of others, and begins to admit resizes. */
+  /** Call when the informer has synced: cleans up after deleted pods, and begins to admit resizes. */
   public void complete() {
     loop.post(() -> {
       lifecycle.complete();

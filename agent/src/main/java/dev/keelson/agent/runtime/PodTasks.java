@@ -10,7 +10,7 @@ import java.util.Queue;
  *
  * <p>The queue is bounded by the size of the pod: the state machine waits for the result of a task before it asks for
  * another one for the same container or sandbox. A static pod that comes back with the same uid shares the queue with
- * its predecessor, and {@link #thenRemove} keeps that from adding up.
+ * its predecessor, and {@link #thenRemove} keeps it from growing.
  */
 final class PodTasks {
   private record Task(Work work, boolean removal) {}

@@ -50,7 +50,7 @@ final class ResizeActions {
     }
   }
 
-  /** A container starts with the allocated size, which the pod's cgroup may not have yet. */
+  /** Raises the limits of the pod's cgroup during a resize, because a container starts with the allocated size. */
   void beforeStart(RuntimePod pod) {
     if (pod.resize().progress().isEmpty()) {
       return;

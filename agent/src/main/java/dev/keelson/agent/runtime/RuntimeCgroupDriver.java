@@ -8,7 +8,7 @@ import dev.keelson.agent.runtime.cri.CriFailure;
 import dev.keelson.agent.runtime.cri.proto.RuntimeConfigResponse;
 import java.util.Optional;
 
-/** Asks a container runtime for its cgroup driver. */
+/** Queries the cgroup driver of a container runtime. */
 public final class RuntimeCgroupDriver {
   private RuntimeCgroupDriver() {}
 

@@ -38,7 +38,7 @@ public final class RuntimeHealth implements NodeHealth, AutoCloseable {
   private final Readiness readiness;
   private final Worker worker = Workers.SYSTEM.named("node health").dieOnFailure().build(this::check);
 
-  /** These two are set before the worker starts, and not again. */
+  /** Both callbacks are set once, before the worker starts. */
   private Runnable changed = () -> { };
   private Runnable diskProbe = () -> { };
   private volatile Status status = new Status(

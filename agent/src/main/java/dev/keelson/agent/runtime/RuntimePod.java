@@ -98,7 +98,7 @@ final class RuntimePod extends TrackedPod {
     sandbox = new Absent();
   }
 
-  /** See {@link Present#found}. */
+  /** Returns the ids of running containers from an earlier agent that are not adopted yet, by name. */
   Map<String, String> found() {
     return switch (sandbox) {
       case Present(_, var found) -> found;

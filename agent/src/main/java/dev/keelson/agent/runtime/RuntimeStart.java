@@ -75,7 +75,7 @@ public final class RuntimeStart {
         + " containerd\", or remove --runtime-endpoint so that the agent runs its own containerd";
   }
 
-  /** The directory's databases describe its other files, so removing one of them alone is no remedy. */
+  /** Advises renaming the whole directory, because its databases must match its other files. */
   private static String logAdvice(Path data) {
     return "see " + data.resolve("containerd.log") + "; only if it shows a damaged file or database, rename "
         + data.resolve("containerd") + " and reboot (volumes stay, images are pulled again)";

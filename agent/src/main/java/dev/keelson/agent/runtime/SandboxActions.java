@@ -129,7 +129,7 @@ final class SandboxActions {
     });
   }
 
-  /** The periodic check may have found the sandbox lost meanwhile, and the pod may be waiting for its next one. */
+  /** Ignores a sandbox that the relist has found lost meanwhile. */
   private void found(RuntimePod pod, Sandbox sandbox) {
     if (pod.hasSandbox(sandbox.id())) {
       created(pod, sandbox);
@@ -244,7 +244,7 @@ final class SandboxActions {
     });
   }
 
-  /** Once the pod is gone, {@link #forget} takes over, and its uid may belong to a new static pod. */
+  /** Stops retrying once the pod is gone: {@link #forget} takes over, and a new static pod may have the uid. */
   private void clearAllLater(RuntimePod pod) {
     signalSender.after(RETRY, () -> {
       if (!pod.isGone()) {

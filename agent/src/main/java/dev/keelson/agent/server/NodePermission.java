@@ -5,7 +5,7 @@ import java.util.Map;
 
 /** The permission that a request needs: the verb on any of these node subresources, the most general last. */
 record NodePermission(String verb, List<String> subresources) {
-  /** Pages with a subresource of their own; all others need {@code proxy}. */
+  /** Endpoints with a subresource of their own; all others need {@code proxy}. */
   private static final Map<String, List<String>> SUBRESOURCES_BY_PAGE = Map.of(
       "stats", List.of("stats"),
       "metrics", List.of("metrics"),

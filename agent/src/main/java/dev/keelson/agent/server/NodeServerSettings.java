@@ -28,7 +28,7 @@ public record NodeServerSettings(
     Path logs,
     ObjectNode configuration,
     Supplier<Map<String, String>> flags) {
-  /** The default port of kubelet. */
+  /** Kubelet's default. */
   public static final int PORT = 10_250;
 
   public NodeServerSettings {

@@ -50,7 +50,7 @@ final class RequestDispatcher implements HttpHandler {
     threads.execute(() -> guard(call, () -> serve(call, admitted)));
   }
 
-  /** Authentication errors come first. */
+  /** Responds with 413, unless authentication or authorization fails. */
   @Override
   public void refuseBody(HttpCall call) {
     threads.execute(() -> guard(call, () -> serve(call, () -> refuse(call, 413, "request body is too large"))));
@@ -60,7 +60,7 @@ final class RequestDispatcher implements HttpHandler {
     var route = Route.of(call.path());
     var user = authentication.identify(call);
     call.authenticated();
-    // An access review could go to the API server on the very machine that is to be probed.
+    // A server's peer probe skips authorization: the review could go to the very machine that is to be probed.
     if (!(route.page().equals(Machines.PAGE) && user.name().equals(Machines.SERVER_USER))) {
       nodeAuthorization.require(user, NodePermission.of(call.method(), route));
     }

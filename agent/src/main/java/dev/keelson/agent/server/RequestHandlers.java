@@ -16,7 +16,7 @@ import java.util.function.Function;
 
 /** Routes an authorized request by the first segment of its path. Runs on the request's thread. */
 final class RequestHandlers {
-  /** Pages without paths below them. */
+  /** Endpoints without subpaths. */
   private static final Set<String> LEAVES = Set.of("healthz", "pods", "runningpods", "configz", "flagz", "statusz");
   private static final List<String> DEBUGGING = List.of("/configz", "/flagz", "/healthz", "/metrics");
   /** The names of kubelet's health checks. */

@@ -100,7 +100,7 @@ final class StreamHandlers {
         () -> new Refusal(Reason.UNKNOWN, "container not found (\"" + containerReference.container() + "\")"));
   }
 
-  /** A terminal has no separate stderr. */
+  /** Reads which streams the client wants. A terminal has no separate stderr. */
   private static Ends ends(HttpCall call, boolean tty) {
     var ends = new Ends(flag(call, "input"), flag(call, "output"), flag(call, "error") && !tty, tty);
     if (!ends.stdin() && !ends.stdout() && !ends.stderr()) {

@@ -15,7 +15,7 @@ import java.util.List;
 /** Serves the jobs and the inventory of local volumes, and the streams of moves. */
 record VolumeHandlers(VolumeService volumes) {
   static final String PAGE = "volumes";
-  /** Nodes have no permissions on each other, so the token of a move alone authorizes this page. */
+  /** Nodes have no permissions on each other, so the token of a move alone authorizes this endpoint. */
   static final String STREAM_PAGE = "volume-stream";
   static final String TOKEN_HEADER = "keelson-volume-token";
   static final List<Header> UPGRADE = List.of(new Header("Connection", "Upgrade"), new Header("Upgrade", "rsync"));

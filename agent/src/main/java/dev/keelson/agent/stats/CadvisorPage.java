@@ -29,7 +29,7 @@ final class CadvisorPage {
     this.pods = pods;
   }
 
-  /** Returns the page. {@code groups} has the usage of the cgroups that belong to no pod, by path. */
+  /** {@code groups} has the usage of the cgroups that belong to no pod, by path. */
   static String write(
       Instant now, long processors, long memoryBytes, Map<String, Usage> groups, List<PodSample> pods) {
     var page = new CadvisorPage(now, processors, memoryBytes, pods);

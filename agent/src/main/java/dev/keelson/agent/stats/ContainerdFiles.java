@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 
 /**
  * Measures what running containers can write in containerd's directory, where containerd's own statistics miss it. The
- * places are taken from the overlay mounts; with another runtime or snapshotter, nothing is found.
+ * paths are taken from the overlay mounts; with another runtime or snapshotter, nothing is found.
  */
 final class ContainerdFiles {
   private static final Pattern TARGET = Pattern.compile(".*/k8s\\.io/([^/]+)/rootfs");

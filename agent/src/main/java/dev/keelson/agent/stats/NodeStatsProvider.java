@@ -59,7 +59,7 @@ public final class NodeStatsProvider implements StatsProvider {
     }
   }
 
-  /** A page that reads files. */
+  /** Builds the body of a response, and may read files for that. */
   private interface Page {
     String write(Instant now, List<PodSample> pods) throws IOException;
   }

@@ -130,7 +130,7 @@ final class SummaryPage {
         .setAvg10(share.avg10()).setAvg60(share.avg60()).setAvg300(share.avg300());
   }
 
-  /** The first interface is the default one, because it leads outside. */
+  /** Reports the first interface as the default one. */
   private NetworkStats network(List<InterfaceSample> readings) {
     var about = NetworkStats.empty().setTime(now);
     readings.stream().limit(1).forEach(first -> describe(about.asInterfaceStats(), first));

@@ -87,7 +87,7 @@ final class Claim implements VolumeKind {
     }
   }
 
-  /** Links survive a reboot, and mounts do not. The runtime would replace missing data with an empty directory. */
+  /** Mounts the data again after a reboot, or the runtime would replace it with an empty directory. */
   private void reopen(Path data) throws IOException, InterruptedException {
     int depth = homes.directory().getNameCount();
     if (data.startsWith(homes.directory()) && data.getNameCount() > depth) {
@@ -112,7 +112,7 @@ final class Claim implements VolumeKind {
     }
   }
 
-  /** A driver's volume may have been expanded, or may have to be published again. */
+  /** Requests a CSI volume again, because it may have been expanded or may need to be republished. */
   @Override
   public void refresh(PodDirectory directory, Pod pod, Volume volume)
       throws ConfigFailure, IOException, InterruptedException {
@@ -143,7 +143,7 @@ final class Claim implements VolumeKind {
     return block;
   }
 
-  /** A pod may name its node without the scheduler. On another node, the same path has somebody else's data. */
+  /** Checks the node affinity, because a pod can bypass the scheduler, and the path has other data on other nodes. */
   private void checkNode(PersistentVolume volume) throws ConfigFailure, InterruptedException {
     var required = volume.spec().nodeAffinity().required();
     if (required.isPresent() && objects.object(Node.TYPE, ObjectKey.of(node))

@@ -11,12 +11,7 @@ import java.util.Optional;
  */
 public record MountPoint(String containerPath, String hostPath, boolean readOnly, boolean recursiveReadOnly,
     MountPropagationMode propagation, Optional<ImageSource> image) {
-  /**
-   * The source of an image volume.
-   *
-   * @param image a reference or an id
-   * @param subPath empty for the whole image
-   */
+  /** {@code image} is a reference or an id; {@code subPath} is empty for the whole image. */
   public record ImageSource(String image, String subPath) {}
 
   public MountPoint(String containerPath, String hostPath, boolean readOnly, boolean recursiveReadOnly,

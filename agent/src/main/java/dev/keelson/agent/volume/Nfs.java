@@ -126,7 +126,7 @@ final class Nfs implements VolumeKind {
     return (needsBrackets ? "[" + server + "]" : server) + ":" + source.path();
   }
 
-  /** The agent retries, with an event each time, so the program must not retry, in the foreground or the background. */
+  /** Returns the mount options, with retries turned off: the agent retries itself, with an event each time. */
   private static String options(PersistentVolumeSpec spec) {
     var options = new ArrayList<>(spec.mountOptions().stream()
         .flatMap(option -> Stream.of(option.split(",", -1))).filter(option -> !option.isEmpty())

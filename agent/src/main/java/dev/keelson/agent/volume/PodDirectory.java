@@ -3,12 +3,7 @@ package dev.keelson.agent.volume;
 import dev.keelson.orchestrator.types.core.v1.Pod;
 import java.nio.file.Path;
 
-/**
- * The directory of one pod. Its subdirectories have the same names as kubelet's, because people and programs look for
- * them.
- *
- * @param directory its name is the pod's uid
- */
+/** A pod's directory, named by its uid. Subdirectories have kubelet's names, because tools depend on them. */
 record PodDirectory(Path directory) {
   static PodDirectory of(Path pods, Pod pod) {
     return new PodDirectory(pods.resolve(pod.uid()));

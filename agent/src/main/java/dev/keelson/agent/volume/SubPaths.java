@@ -48,7 +48,7 @@ final class SubPaths {
     this.mounting = new Mounting(linux);
   }
 
-  /** The API checks this for {@code subPath}, but cannot for the values of variables in {@code subPathExpr}. */
+  /** Rejects a path that leaves the volume. The API cannot check the values of variables in {@code subPathExpr}. */
   static void check(Path part) throws ConfigFailure {
     if (part.isAbsolute() || List.of(part.toString().split("/")).contains("..")) {
       throw new ConfigFailure("subPath " + part + " leads out of the volume: it must be relative and have no '..'");

@@ -28,9 +28,9 @@ record VolumeRefresh(Path pods, KeyedLocks<String> busy, Updates updates, Volume
   private static final Logger LOG = LoggerFactory.getLogger(VolumeRefresh.class);
 
   /**
-   * Skips a pod that is busy, which may last long if the pod has many files.
+   * Updates all pods but those whose lock is held, which may last long if the pod has many files.
    *
-   * @param turn how long the next pod waits for the previous one, whose update then continues in the background
+   * @param turn how long to wait for each pod, whose update then continues in the background
    */
   void updateAll(Duration turn) throws InterruptedException {
     var shared = roundKinds.get();

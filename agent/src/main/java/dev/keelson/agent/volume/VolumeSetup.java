@@ -79,7 +79,7 @@ record VolumeSetup(Path pods, VolumeKinds kinds, SubPaths parts, CsiVolumes csi,
     return pod.spec().volumes().find(name).orElseThrow(() -> new ConfigFailure("the pod has no volume with this name"));
   }
 
-  /** Whatever fails, even unexpectedly, is a failure of this volume or mount and of nothing else. */
+  /** Converts any exception, even an unexpected one, into a failure of this volume. */
   private static void attempt(String volumeName, Step step) throws VolumeFailure, InterruptedException {
     try {
       step.run();

@@ -42,7 +42,7 @@ public final class Volumes implements AutoCloseable {
   /** The shorter wait for an ephemeral container, which blocks the pod's other containers meanwhile. */
   private static final Duration ADDED_DRIVER_WAIT = Duration.ofSeconds(10);
 
-  /** Pods take turns, because an update holds the files of a volume in the heap. */
+  /** Pods are updated one after another, because an update holds the files of a volume in the heap. */
   private static final Duration UPDATE_TURN = Duration.ofSeconds(1);
 
   private final Path pods;
@@ -141,7 +141,7 @@ public final class Volumes implements AutoCloseable {
   }
 
   /**
-   * Finds existing volumes.
+   * Finds the existing volumes, and starts the periodic updates.
    *
    * @param podsDirectory contains a directory for each pod, named by its uid; local volumes are beside it
    * @param memoryBytes the node's allocatable memory
@@ -187,11 +187,7 @@ public final class Volumes implements AutoCloseable {
     return statistics;
   }
 
-  /**
-   * Returns a container's mounts. Volumes that only ephemeral containers use are set up now.
-   *
-   * @param environment the container's variables, for {@code subPathExpr}
-   */
+  /** Sets up volumes that only ephemeral containers use, and returns the mounts. The variables expand subPathExpr. */
   public List<MountPoint> mounts(Pod pod, Container container, Map<String, String> environment)
       throws VolumeFailure, InterruptedException {
     checkNode(parts.mayExist());
@@ -223,11 +219,7 @@ public final class Volumes implements AutoCloseable {
     updates.changed(pod.uid(), pod);
   }
 
-  /**
-   * Gives all pods that need them new service account tokens, after the key that signs them was rotated.
-   *
-   * @throws IOException if a pod keeps an old one; the others have new ones
-   */
+  /** Renews all service account tokens after a key rotation. Tries every pod, then throws if one has failed. */
   public void renewTokens() throws IOException, InterruptedException {
     tokens.forgetAll();
     refresh.renewTokens();

@@ -2,7 +2,7 @@ package dev.keelson.bench.campaign;
 
 import java.io.IOException;
 
-/** Work that runs commands. */
+/** A task that may run external commands. */
 interface Action {
   Action NOTHING = () -> { };
 

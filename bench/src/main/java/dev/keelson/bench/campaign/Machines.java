@@ -83,7 +83,7 @@ record Machines(Path directory) {
     return words;
   }
 
-  /** The output goes to files, because a frozen machine would keep a pipe open. */
+  /** Runs a command with its output in files, because a frozen machine would keep a pipe open. */
   static Ran run(Duration limit, List<String> command) throws IOException, InterruptedException {
     var out = Files.createTempFile("keelson-campaign-", ".out");
     var err = Files.createTempFile("keelson-campaign-", ".err");

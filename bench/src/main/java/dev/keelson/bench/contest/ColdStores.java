@@ -25,7 +25,9 @@ public record ColdStores(Contest contest, List<Batch> batches, boolean tls) {
         second.""".formatted(plan.idle().toSeconds()), figures);
   }
 
-  /** Both sides are idle at the same time, which saves minutes. The first is gone before the second gets requests. */
+  /**
+   * Both sides are idle at the same time, which saves minutes. The first is stopped before the second gets requests.
+   */
   private void round(List<Contestant> sides, Comparison figures) throws IOException, InterruptedException {
     try (var second = contest.start(sides.getLast(), Contest.MEMBERS, tls)) {
       try (var first = contest.start(sides.getFirst(), Contest.MEMBERS, tls)) {

@@ -4,7 +4,7 @@ import dev.keelson.bench.report.Comparison;
 import dev.keelson.bench.report.Table;
 import java.util.List;
 
-/** The time for one piece of work on {@code count} things, and the member's memory afterwards. */
+/** The duration of one operation on {@code count} items, and the member's memory afterwards. */
 public record Step(String work, int count, double seconds, long pssBytes) {
   public static Table table(List<Step> steps) {
     return new Table(List.of("work", "count", "seconds", "us each", "PSS MB"),

@@ -36,11 +36,7 @@ public final class KubeBench {
 
   public enum Part { IDLE, CREATES, GETS, LIST, WATCH, THREE, DEFINITIONS, HISTORY, FAIRNESS }
 
-  /**
-   * What to measure.
-   *
-   * @param settled whether members work until Java's compilers are idle before they are measured
-   */
+  /** What to measure. With {@code settled}, members are first warmed up until the JIT compilers are idle. */
   public record Choice(Path program, Path under, Window window, boolean settled, Set<Part> parts) {}
 
   public KubeBench(Choice choice, Time time, Consumer<String> progress) {

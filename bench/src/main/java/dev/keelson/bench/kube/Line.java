@@ -3,7 +3,7 @@ package dev.keelson.bench.kube;
 import dev.keelson.bench.measure.Outcome;
 import java.util.List;
 
-/** One line of the report. */
+/** One row of the table that {@link KubeBench} prints. */
 record Line(String work, String figure, String p50, String p99, String cpu, String pss) {
   private static final String NONE = "-";
   static final List<String> HEAD = List.of("workload", "result", "p50 ms", "p99 ms", "cpu us/op", "PSS MB");

@@ -10,9 +10,6 @@ final class Request {
     return text("GET", token, target, "", "");
   }
 
-  /**
-   * @param accept the media type of the response
-   */
   static byte[] get(String token, String target, String accept) {
     return text("GET", token, target, "Accept: " + accept + "\r\n", "");
   }

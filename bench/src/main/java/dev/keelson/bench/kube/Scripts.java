@@ -21,11 +21,7 @@ final class Scripts {
 
   private Scripts() {}
 
-  /**
-   * Creates ConfigMaps of 600 bytes, each with a name of its own.
-   *
-   * @param names a counter that all clients share
-   */
+  /** Creates ConfigMaps of 600 bytes. All clients share the counter {@code names}, so each name is unique. */
   static HttpScript creates(AtomicInteger names) {
     return creates(ApiServers.ADMIN, CONFIG_MAPS, names);
   }

@@ -26,7 +26,7 @@ final class Setup {
 
   private Setup() {}
 
-  /** Gives the reader a role in the namespace default, and something to read, once that namespace is there. */
+  /** Waits for the namespace default, and creates the user reader's Role and a ConfigMap in it. */
   static void letReaderRead(ApiServers servers) throws IOException, InterruptedException {
     var namespace = Request.get(ApiServers.ADMIN, "/api/v1/namespaces/default");
     send(servers, "creating the reader's role", List.of(namespace,
@@ -47,7 +47,7 @@ final class Setup {
         "subjects":[{"apiGroup":"rbac.authorization.k8s.io","kind":"User","name":"%s"}]}""".formatted(user, user);
   }
 
-  /** Repeats the first request until it succeeds. */
+  /** Sends the requests in order. Only the first is retried until it succeeds. */
   private static void send(ApiServers servers, String title, List<byte[]> all)
       throws IOException, InterruptedException {
     var requests = new ArrayDeque<>(all);

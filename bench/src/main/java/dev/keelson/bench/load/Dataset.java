@@ -59,9 +59,7 @@ public final class Dataset {
     });
   }
 
-  /**
-   * Writes {@code keys} values of {@link #LARGE_BYTES} that depend on the seed, under the same keys as {@link #fill}.
-   */
+  /** Writes values of {@link #LARGE_BYTES}, derived from the seed, under the same keys as {@link #fill}. */
   public static void fillLarge(String peer, Target target, int keys, int seed)
       throws IOException, InterruptedException {
     var next = new AtomicInteger();

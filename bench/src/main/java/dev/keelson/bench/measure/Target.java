@@ -8,11 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/**
- * The servers under load.
- *
- * @param tls the certificates for gRPC connections
- */
+/** The servers under load. {@code tls} has the certificates for gRPC connections. */
 public record Target(List<InetSocketAddress> endpoints, Supplier<Usage> usage, Time time, Optional<TlsFiles> tls) {
   public Target {
     endpoints = List.copyOf(endpoints);

@@ -29,9 +29,7 @@ final class Kubernetes implements ControlPlane {
     this.time = time;
   }
 
-  /**
-   * @param apiserver kube-apiserver, in the same directory as kube-controller-manager and kube-scheduler
-   */
+  /** Finds kube-controller-manager and kube-scheduler in the directory of {@code apiserver}. */
   static Kubernetes start(Path apiserver, Peer etcd, int size, Path under, Time time)
       throws IOException, InterruptedException {
     var plane = new Kubernetes(Cluster.start(etcd, size, under, time), time);

@@ -7,11 +7,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * The name and CPU time of a thread, from /proc; see proc(5).
- *
- * @param name the first 15 characters of the thread's name
- */
+/** The CPU time of a thread and the first 15 characters of its name, from /proc; see proc(5). */
 public record ThreadReading(long id, String name, long cpuNanos) {
   /** USER_HZ is 100 on every Linux that we run on. */
   private static final long TICK_NANOS = 10_000_000;

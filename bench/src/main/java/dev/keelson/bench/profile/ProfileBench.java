@@ -31,9 +31,6 @@ public final class ProfileBench {
   private final Time time;
   private final Consumer<String> progress;
 
-  /**
-   * @param under the parent of the data directories
-   */
   public ProfileBench(Peer peer, Window window, Path under, Time time, Consumer<String> progress) {
     this.peer = peer;
     this.window = window;

@@ -39,9 +39,7 @@ final class Stages {
 
   private Stages() {}
 
-  /**
-   * @param classes the class of each frame, innermost first
-   */
+  /** Takes the class of each frame, innermost first. */
   static String of(List<String> classes) {
     for (var name : classes) {
       if (SHARED.matcher(name).lookingAt()) {

@@ -2,12 +2,7 @@ package dev.keelson.bench.report;
 
 import java.util.function.Consumer;
 
-/**
- * Where a run's output goes.
- *
- * @param document gets Markdown
- * @param progress gets progress messages
- */
+/** The outputs of a run: {@code document} gets Markdown, and {@code progress} gets progress messages. */
 public record Report(Consumer<String> document, Consumer<String> progress) {
   /** Prints a section, in which {@code method} says how the results were measured. */
   public void table(String heading, String method, Table table) {

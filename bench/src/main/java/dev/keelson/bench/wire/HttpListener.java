@@ -11,6 +11,5 @@ public interface HttpListener {
 
   void broken(String why);
 
-  /** Receives a piece of a response body; optional. */
   default void piece(ByteBuf content) {}
 }

@@ -2,7 +2,7 @@ package dev.keelson.bench.wire;
 
 import java.nio.charset.StandardCharsets;
 
-/** Builds keys of eight bytes: a prefix letter (the space) and seven digits. The first digit can go up to 79. */
+/** Builds keys of eight bytes: a prefix letter (the space) and seven digits. The first may exceed 9, up to 79. */
 public final class Keys {
   public static final int BYTES = 8;
 

@@ -8,8 +8,8 @@ import dev.keelson.orchestrator.value.Trees;
 import java.util.List;
 
 /**
- * Checks whether a status already contains everything that a new one says. Additional fields and conditions are
- * ignored, except the conditions of a resize.
+ * Compares pod statuses. A known status covers a new one if it contains all its fields and conditions. Additional ones
+ * are ignored, except resize conditions.
  */
 final class Coverage {
   private Coverage() {}

@@ -25,7 +25,7 @@ public final class Loop implements AutoCloseable {
   private final Consumer<Throwable> fault;
   private final Worker worker;
 
-  /** This is set before the worker starts, and not again. */
+  /** Set once, before the worker starts. */
   private Runnable afterwards = () -> { };
   private boolean inBatch;
   /** The worker releases and replaces this after each task and each batch. Other threads wait for it. */

@@ -16,7 +16,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Marks pods as not ready after a reboot that was too quick for the servers to notice. Otherwise Services would use the
- * old addresses until the agent has looked at each pod, seconds after the pod network responds again.
+ * old addresses until the agent has synced each pod, which is seconds after the pod network is up.
  */
 public record LostPods(ApiClient client, String node, InstantSource clock) {
   private static final Logger LOG = LoggerFactory.getLogger(LostPods.class);

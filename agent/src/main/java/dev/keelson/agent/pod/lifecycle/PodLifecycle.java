@@ -44,7 +44,7 @@ public final class PodLifecycle<S extends TrackedPod> {
   private final Resizes<S> resizes;
   private final BiConsumer<ObjectKey, Report> outbox;
 
-  /** {@code runtime} creates the runtime from the receiver of its signals, which it must call on the loop. */
+  /** {@code runtime} is a factory that gets the signal callback. The runtime must call that on the loop. */
   public PodLifecycle(Timers timers, Function<BiConsumer<S, Signal>, PodRuntime<S>> runtime,
       BiConsumer<ObjectKey, Report> outbox) {
     this.timers = timers;

@@ -34,7 +34,7 @@ public interface PodRuntime<S extends TrackedPod> {
   /** Actuates a size, and passes the result to {@code done} later, on the loop. */
   void resize(S tracked, ResizePlan plan, Consumer<ResizeResult> done);
 
-  /** Called when the pod has been deleted from the API. */
+  /** Called when the pod is gone from the API. */
   void gone(S tracked);
 
   /** Called after an unexpected exception for this pod, which has been logged. Other pods are not affected. */

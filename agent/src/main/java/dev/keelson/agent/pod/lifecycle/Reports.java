@@ -60,20 +60,12 @@ public final class Reports implements AutoCloseable {
     this.keys = new WorkQueue<>(clock, BACKOFF);
   }
 
-  /**
-   * Starts sending reports. Unsent ones are kept only in memory.
-   *
-   * @param inFlightMax how many requests may be under way at a time
-   */
+  /** Starts {@code inFlightMax} workers. Unsent reports are kept only in memory. */
   public static Reports start(ApiClient client, int inFlightMax, InstantSource clock) {
     return start(client, inFlightMax, clock, Optional.empty());
   }
 
-  /**
-   * Starts sending reports. Unsent reports of terminations survive a restart of the agent.
-   *
-   * @param directory stores them until the API server has responded
-   */
+  /** Starts the workers. Unsent reports of terminations survive an agent restart in {@code directory}. */
   public static Reports start(ApiClient client, int inFlightMax, InstantSource clock, Path directory)
       throws IOException {
     return start(client, inFlightMax, clock, Optional.of(UnsentReports.open(directory)));
@@ -96,10 +88,7 @@ public final class Reports implements AutoCloseable {
     keys.add(key);
   }
 
-  /**
-   * Writes the reports that an earlier agent could not write, so that the API shows how its pods ended. Waits for that,
-   * for a limited time.
-   */
+  /** Writes the unsent reports of an earlier agent, so that the API shows how its pods ended. Blocks up to 30 s. */
   public void catchUp() throws InterruptedException {
     if (unsent.isPresent()) {
       var found = unsent.get().found();

@@ -50,7 +50,7 @@ final class Resizes<S extends TrackedPod> {
     complete = true;
   }
 
-  /** Notes the size in a new version of the pod, and returns that version with the allocated size. */
+  /** Records the desired size from an updated pod, and returns that pod with the allocated size. */
   Pod desire(S tracked, Pod pod) {
     boolean changed = tracked.resize.desire(PodSize.of(pod));
     if (tracked.resize.isAllocated()) {

@@ -4,13 +4,9 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 
-/** Runs commands in containers. */
+/** Runs commands in containers. Implementations must be thread-safe. */
 public interface Commands {
-  /**
-   * Runs a command, and waits until it exits.
-   *
-   * @param timeout the time after which the command is killed and the call fails; zero for no limit
-   */
+  /** Waits until the command exits. After {@code timeout} (zero for none), kills it and fails. */
   Result run(String containerId, List<String> command, Duration timeout) throws IOException, InterruptedException;
 
   record Result(int exitCode, String output) {}

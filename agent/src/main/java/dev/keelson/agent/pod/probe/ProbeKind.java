@@ -1,6 +1,6 @@
 package dev.keelson.agent.pod.probe;
 
-/** The kinds of probes: startup, liveness, readiness. */
+/** A probe type, with its names for events and metrics. */
 enum ProbeKind {
   /** The other probes wait until this one has passed. */
   STARTUP("startup", "Startup"),

@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.function.Consumer;
 
-/** The threads of a {@link Prober}: one that owns its state and keeps the time, and others that wait for results. */
+/** Schedules the work of a {@link Prober}: an owner thread runs tasks and timers, and other threads run probes. */
 interface ProbeLoop extends AutoCloseable {
   Instant now();
 

@@ -29,7 +29,6 @@ final class ProbedContainer {
   private final Map<ProbeKind, Pending> pending = new EnumMap<>(ProbeKind.class);
   private boolean over;
 
-  /** {@code since} is the container's start time. */
   ProbedContainer(ProbeLoop probeLoop, String name, List<ConfiguredProbe> probes, Instant since,
       Consumer<Signal> signals, BiConsumer<String, String> warn) {
     this.probeLoop = probeLoop;

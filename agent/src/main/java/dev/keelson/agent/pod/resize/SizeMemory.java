@@ -19,7 +19,7 @@ public final class SizeMemory {
     if (!pod.status().hasStartTime() || isAllocated(pod)) {
       return pod;
     }
-    // The status has no allocated limits, so a resize that was in progress gives way to the one that is pending.
+    // The status lacks allocated limits, so use the actuated size: the pending resize replaces one in progress.
     var earlier = actuated(pod).applyTo(pod);
     // Containers in different steps of a resize can add up to another QoS class, and so to another cgroup.
     return QosClass.of(earlier.spec()) == QosClass.of(pod.spec()) ? earlier : pod;
@@ -43,7 +43,10 @@ public final class SizeMemory {
     return new PodSize(reported(desired.pod(), status.resources()), containers);
   }
 
-  /** A resize cannot remove a value, so only those of the spec are looked up. The pod's status also has sums. */
+  /**
+   * Takes the values from the status, but only for resources in the spec: the pod's status also has sums, and a resize
+   * cannot remove a value.
+   */
   private static ResourceRequirements reported(ResourceRequirements desired, ResourceRequirements status) {
     if (!status.isPresent()) {
       return desired;

@@ -53,7 +53,7 @@ public record ContainerSpec(
     return Optional.empty();
   }
 
-  /** A rule comes before the policy, but does not repeat an init container that has succeeded. */
+  /** A matching rule overrides the policy, but never restarts just an init container that has succeeded. */
   public RestartAction onExit(int exitCode, RestartPolicy ofPod) {
     boolean completed = role == ContainerRole.INIT && exitCode == 0;
     return rule(exitCode).filter(action -> !completed || action == RestartAction.RESTART_ALL_CONTAINERS).orElseGet(

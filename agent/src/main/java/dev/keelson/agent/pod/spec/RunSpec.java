@@ -17,7 +17,6 @@ import java.util.OptionalLong;
 public record RunSpec(
     String namespace, String name, String uid, List<ContainerSpec> containers, RestartPolicy restartPolicy,
     Optional<Duration> activeDeadline, boolean hostNetwork, boolean deleting, Duration grace) {
-  /** Kubernetes' default grace period. */
   static final Duration GRACE_USUAL = Duration.ofSeconds(30);
 
   public RunSpec {
@@ -59,7 +58,7 @@ public record RunSpec(
         .orElse(GRACE_USUAL);
   }
 
-  /** The API accepts any number, but Duration and Instant do not. */
+  /** Clamps the value, because the API accepts numbers that overflow Duration and Instant. */
   private static Optional<Duration> seconds(OptionalLong number) {
     return number.isPresent()
         ? Optional.of(Duration.ofSeconds(Math.clamp(number.getAsLong(), 0, Integer.MAX_VALUE))) : Optional.empty();

@@ -21,10 +21,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads the manifests of a directory, or a single file. The worker "static-pods" owns it.
- *
- * <p>A file that has just changed may be incomplete, so it is used when two checks in a row find it unchanged. A file
- * that cannot be parsed leaves its pod running as before.
+ * Reads the manifests of a directory, or a single file. The worker "static-pods" owns it. A changed file may be
+ * incomplete, so it is read once two scans find it unchanged. An invalid file leaves its pod running as before.
  */
 final class ManifestDirectory {
   private static final Logger LOG = LoggerFactory.getLogger(ManifestDirectory.class);

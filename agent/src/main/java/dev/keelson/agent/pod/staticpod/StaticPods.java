@@ -37,7 +37,7 @@ public final class StaticPods implements AutoCloseable {
   /** The uids of running static pods, for recognising reports about them. */
   private final Set<String> uids = ConcurrentHashMap.newKeySet();
 
-  /** This is set before the worker starts, and not again. */
+  /** Set once, before the worker starts. */
   private Runner runner = (_, _) -> { };
 
   private final Worker worker = Workers.SYSTEM.named("static-pods").dieOnFailure().firstAfter(LOOK_PERIOD)
@@ -49,11 +49,7 @@ public final class StaticPods implements AutoCloseable {
     void podChanged(Optional<Pod> before, Optional<Pod> after);
   }
 
-  /**
-   * Runs nothing before it is started, because the object that runs pods needs its reports first.
-   *
-   * @param place the directory or file of the manifests, if any
-   */
+  /** Runs nothing until {@link #start}, because creating the {@link Runner} needs {@link #reports}. */
   public StaticPods(Optional<Path> place, String nodeName, MirrorPods mirrors, InstantSource clock) {
     this.manifests = place.map(path -> new ManifestDirectory(path, nodeName));
     this.mirrors = mirrors;
@@ -65,7 +61,7 @@ public final class StaticPods implements AutoCloseable {
     pod.metadata().annotations().remove(Manifest.SOURCE);
   }
 
-  /** Passes on the existing pods before it returns, and watches the files from then on. */
+  /** Passes the existing static pods to the runner before it returns, and polls the files from then on. */
   public void start(Runner runner) {
     this.runner = runner;
     manifests.ifPresent(files -> {

@@ -38,8 +38,8 @@ record ConditionList(List<PodCondition> conditions, PodStatus before, Instant no
   }
 
   /**
-   * Sets a former field to null, because a patch keeps the fields that it omits. The API may still have a condition of
-   * a resize whose removal was superseded by this report.
+   * Sets a previously reported field to null, because a patch keeps the fields that it omits. Always does so for
+   * PodResizeInProgress: the report that removed the old condition may have been replaced before it was sent.
    */
   private static void clear(PodCondition condition, String field, PodCondition old) {
     // A null in the last report counts too, because that report may never have been sent.

@@ -27,7 +27,7 @@ import dev.keelson.orchestrator.types.core.v1.VolumeMount;
 import dev.keelson.orchestrator.types.core.v1.VolumeMountStatus;
 import java.time.Instant;
 
-/** Writes an item of {@code containerStatuses} or {@code initContainerStatuses}. */
+/** Builds an item of {@code containerStatuses} or {@code initContainerStatuses}. */
 final class ContainerStatuses {
   private ContainerStatuses() {}
 

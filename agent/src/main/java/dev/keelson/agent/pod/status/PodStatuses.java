@@ -14,7 +14,7 @@ import dev.keelson.orchestrator.types.core.v1.PodStatus;
 import java.time.Instant;
 import java.util.List;
 
-/** Writes the {@code status} of a pod, without the fields that others write. */
+/** Builds the {@code status} of a pod, without the fields that other components set. */
 public final class PodStatuses {
   private PodStatuses() {}
 

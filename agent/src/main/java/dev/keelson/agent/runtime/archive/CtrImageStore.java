@@ -36,12 +36,7 @@ public final class CtrImageStore implements ImageStore {
   private final Predicate<String> present;
   private final Runnable sync;
 
-  /**
-   * Creates a store for the runtime at {@code socket}.
-   *
-   * @param present whether the runtime's CRI service has an image
-   * @param sync makes imported images durable
-   */
+  /** {@code present} tests whether the CRI service has an image; {@code sync} makes imported images durable. */
   public CtrImageStore(String runtimeName, Path socket, Predicate<String> present, Runnable sync) {
     this.sync = sync;
     this.runtimeName = runtimeName;

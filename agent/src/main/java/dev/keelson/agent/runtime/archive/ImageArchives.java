@@ -27,7 +27,7 @@ import org.slf4j.LoggerFactory;
 public final class ImageArchives implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(ImageArchives.class);
 
-  /** A file that is still being copied is not imported. */
+  /** A scan waits until no change was reported for this long, to avoid files that are still being copied. */
   private static final long QUIET_MILLIS = 300;
 
   private final Path directory;

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 
-/** The images of a container runtime. Calls block. */
+/** The images of a container runtime. Calls block, and {@link ArchiveImports} makes one at a time. */
 public interface ImageStore {
   /**
    * Imports an archive. Its tags replace those of the same name.

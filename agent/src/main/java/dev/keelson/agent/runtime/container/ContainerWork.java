@@ -46,10 +46,7 @@ import org.slf4j.LoggerFactory;
 public final class ContainerWork {
   private static final Logger LOG = LoggerFactory.getLogger(ContainerWork.class);
 
-  /**
-   * However little time is left, after a preStop hook or after the main containers, a container gets this long to exit
-   * by itself (kubelet's minimumGracePeriodInSeconds).
-   */
+  /** The least time between SIGTERM and SIGKILL (kubelet's minimumGracePeriodInSeconds). */
   private static final Duration GRACE_MIN = Duration.ofSeconds(2);
 
   private static final End UNKNOWN = new End(Termination.KILLED, "ContainerStatusUnknown",
@@ -274,11 +271,7 @@ public final class ContainerWork {
     }
   }
 
-  /**
-   * Runs the preStop hook, stops the container, and returns when it has exited.
-   *
-   * @param hookFailed is called if the preStop hook fails; the container is stopped all the same
-   */
+  /** Runs the preStop hook, then stops the container even if the hook failed. Returns when it has exited. */
   public void halt(Pod pod, Container container, String id, String address, Duration grace,
       Consumer<HookFailure> hookFailed) throws CriFailure, InterruptedException {
     var begun = clock.instant();
@@ -309,7 +302,7 @@ public final class ContainerWork {
     return grace.minus(Duration.between(begun, clock.instant()));
   }
 
-  /** After a reboot no process runs, and the pod's address may belong to another pod. */
+  /** Guards the preStop hook: after a reboot no process runs, and the pod's address may belong to another pod. */
   private boolean runs(String id) {
     try {
       return podDependencies.cri().containers().status(id).getState() == ContainerState.CONTAINER_RUNNING;

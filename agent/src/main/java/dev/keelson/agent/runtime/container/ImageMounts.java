@@ -17,11 +17,7 @@ import java.util.regex.Pattern;
 record ImageMounts(Cri cri) {
   private static final Pattern VERSION = Pattern.compile("v?(\\d{1,4})\\.(\\d{1,4}).*");
 
-  /**
-   * Returns the mounts with the ids of their images.
-   *
-   * @throws ConfigFailure if the runtime cannot mount one
-   */
+  /** Returns the mounts with the ids of their images. Fails if the runtime cannot mount one. */
   List<MountPoint> resolve(List<MountPoint> mounts) throws ConfigFailure, CriFailure {
     var resolved = new ArrayList<MountPoint>();
     for (var mount : mounts) {

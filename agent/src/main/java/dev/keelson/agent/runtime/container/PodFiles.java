@@ -75,7 +75,7 @@ final class PodFiles {
     return text.isEmpty() ? status.getMessage() : text;
   }
 
-  /** A container may write there as much as the disk holds. */
+  /** Reads only the end of the file, because a container can make it arbitrarily large. */
   private static String tail(Path message) {
     try (var file = Files.newByteChannel(message, StandardOpenOption.READ)) {
       var buffer = ByteBuffer.allocate(MESSAGE_BYTES_MAX);

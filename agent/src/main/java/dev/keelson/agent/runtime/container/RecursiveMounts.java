@@ -20,11 +20,7 @@ final class RecursiveMounts {
     this.cri = cri;
   }
 
-  /**
-   * Returns the mounts, made non-recursive if the sandbox's handler lacks support.
-   *
-   * @throws ConfigFailure if a mount has to be recursive and cannot be
-   */
+  /** If the sandbox's handler lacks support, returns the mounts as non-recursive, or fails for {@code Enabled}. */
   List<MountPoint> resolve(List<MountPoint> mounts, Container container, String sandboxId)
       throws ConfigFailure, CriFailure {
     if (mounts.stream().noneMatch(MountPoint::recursiveReadOnly) || areSupported(sandboxId)) {

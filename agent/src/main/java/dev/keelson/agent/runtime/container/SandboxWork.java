@@ -149,7 +149,7 @@ public final class SandboxWork {
             "Failed to create pod sandbox: RuntimeClass \"" + name + "\" not found"));
   }
 
-  /** A runtime without user namespaces would ignore the request, and run the pod with the node's root. */
+  /** Allocates ids for a user namespace. Fails if the runtime has none, since it would run the pod as real root. */
   private void allocateUsers(Pod pod, String handler) throws SandboxFailure, CriFailure {
     if (!Namespaces.hasOwnUsers(pod.spec())) {
       return;
@@ -257,7 +257,7 @@ public final class SandboxWork {
     persist(() -> clearAll(podUid));
   }
 
-  /** Nothing else retries for a pod that is no longer tracked, and its volumes must stay while it may still run. */
+  /** Never gives up: nothing else retries for an untracked pod, and its volumes must stay while it may run. */
   private static void persist(Retries.Request removal) throws InterruptedException {
     while (true) {
       try {
@@ -279,7 +279,7 @@ public final class SandboxWork {
     podDependencies.volumes().unpublish(uid);
   }
 
-  /** A pod stays in the API until this has succeeded too. */
+  /** Unprepares the DRA devices. The pod stays in the API until that has succeeded. */
   public void releaseDevices(String uid) throws DeviceFailure, InterruptedException {
     podDependencies.devices().release(uid);
   }

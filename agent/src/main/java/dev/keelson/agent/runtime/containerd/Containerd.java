@@ -111,7 +111,7 @@ public final class Containerd implements AutoCloseable {
     return text.isBlank() ? List.of(configuration(config).toString()) : text.lines().toList();
   }
 
-  /** The pid may have been reused by another process, so its command is checked. */
+  /** Finds the containerd of the pid file. Checks its command line, because the pid may have been reused. */
   private static Optional<ProcessHandle> running(ContainerdConfig config) throws IOException {
     var file = pidFile(config);
     if (!Files.exists(file)) {

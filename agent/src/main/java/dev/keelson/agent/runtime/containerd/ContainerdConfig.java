@@ -33,11 +33,7 @@ public record ContainerdConfig(Path root, Path state, Path networks, String paus
     return new ContainerdConfig(root, state, networks, pauseImage, ociRuntime, hosts, plugins, systemd, dropIns);
   }
 
-  /**
-   * Adds drop-ins, and runs the installed containerd to check them.
-   *
-   * @throws IOException with one sentence that names the file with a mistake
-   */
+  /** Adds drop-ins, and runs the installed containerd to check them. An error names the invalid file. */
   public ContainerdConfig withDropIns(DropIns added) throws IOException, InterruptedException {
     added.check(base(true), this);
     return new ContainerdConfig(root, state, networks, pauseImage, ociRuntime, hosts, plugins, systemdCgroup, added);

@@ -29,11 +29,7 @@ public final class DropIns {
     this.files = files;
   }
 
-  /**
-   * Reads the files {@code *.toml} in the order of their names. Only the default directory may be absent.
-   *
-   * @throws IOException with one sentence that names the file
-   */
+  /** Reads {@code *.toml} in name order. Only the default directory may be absent. An error names the file. */
   public static DropIns read(Path directory) throws IOException {
     if (directory.equals(DEFAULT_DIRECTORY) && !Files.exists(directory, LinkOption.NOFOLLOW_LINKS)) {
       return NONE;

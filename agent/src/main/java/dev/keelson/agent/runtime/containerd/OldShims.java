@@ -36,7 +36,7 @@ public final class OldShims implements AutoCloseable {
   /** A new sandbox is not listed until it is complete, which takes less than this. */
   private static final Duration AGE_MIN = Duration.ofMinutes(10);
 
-  /** The shims of further sandboxes are found later, by their age. */
+  /** Bounds the queue of removed sandboxes. Shims that overflow it are found later, by their age. */
   private static final int REMOVED_MAX = 1_000;
 
   private final Path socket;
@@ -103,7 +103,7 @@ public final class OldShims implements AutoCloseable {
   void look(Set<String> gone) {
     try {
       var idle = idle(gone);
-      // In this order, nothing can belong to a sandbox that was created too late to be listed.
+      // Lists the sandboxes after the shims, so that no shim is newer than the list.
       var known = idle.isEmpty() ? Set.<String>of() : sandboxes.ids();
       var now = new HashMap<Long, String>();
       idle.forEach((shim, id) -> {

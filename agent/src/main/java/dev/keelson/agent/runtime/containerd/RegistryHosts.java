@@ -56,7 +56,7 @@ public record RegistryHosts(Optional<String> mirror, Registries registries) {
     return text.toString();
   }
 
-  /** As in k3s, such a path is used as it is, and so has to contain {@code /v2}. */
+  /** Whether the URL has a custom path. As in k3s, it is used as it is, and so has to contain {@code /v2}. */
   private static boolean hasPrefix(URI url) {
     return !url.getPath().isEmpty() && !url.getPath().endsWith("/v2");
   }

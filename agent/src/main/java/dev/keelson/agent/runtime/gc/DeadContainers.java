@@ -12,11 +12,7 @@ final class DeadContainers {
 
   private record Place(String podUid, String name) {}
 
-  /**
-   * Selects all exited containers but the newest of each name, whose log {@code kubectl logs --previous} shows.
-   *
-   * @param podUids the pods of this node; no container of another pod is kept
-   */
+  /** Selects exited containers, but keeps the newest of each name in a known pod for {@code logs --previous}. */
   static List<KeptContainer> superfluous(List<KeptContainer> containers, Set<String> podUids) {
     var seen = new HashSet<Place>();
     var superfluous = new ArrayList<KeptContainer>();

@@ -10,11 +10,7 @@ import java.util.Set;
 final class DeadSandboxes {
   private DeadSandboxes() {}
 
-  /**
-   * Selects all stopped sandboxes but each pod's newest, which may still be being created.
-   *
-   * @param podUids the pods of this node; no stopped sandbox of another pod is kept
-   */
+  /** Selects stopped sandboxes, but keeps the newest of each known pod, because its creation may be under way. */
   static List<KeptSandbox> superfluous(List<KeptSandbox> sandboxes, Set<String> podUids) {
     var seen = new HashSet<String>();
     var superfluous = new ArrayList<KeptSandbox>();

@@ -27,7 +27,7 @@ final class DiskReserve {
   }
 
   /**
-   * Releases one piece if the disk is full, or fills the reserve if there is enough space.
+   * Deletes one file if the disk is full, or fills the reserve if there is enough space.
    *
    * @param freeBytes includes the space reserved for root, because runtimes run as root
    */

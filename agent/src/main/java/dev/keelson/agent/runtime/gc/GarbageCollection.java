@@ -52,7 +52,7 @@ final class GarbageCollection {
     this.started = clock.instant();
   }
 
-  /** A maximum age below the usual period would otherwise be exceeded several times over. */
+  /** Returns the task's period. It is shortened for images if their maximum age would be far exceeded otherwise. */
   Duration period(CleanupTask task) {
     var age = settings.imageLifetime().max();
     return task != CleanupTask.IMAGES || age.isZero() ? task.period()
@@ -99,7 +99,7 @@ final class GarbageCollection {
   }
 
   private void removeContainers() throws IOException {
-    // In this order, nothing can belong to a pod that was created too late to be in the other lists.
+    // Lists the pods last, so that a new pod's containers and cgroup are not taken for orphans.
     var containers = runtimeContents.containers();
     var grouped = groups.podUids();
     var uids = podUids.get();

@@ -35,8 +35,7 @@ public final class GarbageCollector implements AutoCloseable {
       InstantSource clock) {
     var collector = new GarbageCollector(
         new GarbageCollection(runtimeContents, cgroups, gauge, podUids, settings, logDisk, clock));
-    // Two tasks run immediately: IMAGES learns which images are old, and RESERVE because the first pod may fill the
-    // disk.
+    // These run at once: IMAGES to learn which images are old, RESERVE because the first pod may fill the disk.
     var urgent = List.of(CleanupTask.IMAGES, CleanupTask.RESERVE);
     urgent.forEach(task -> collector.schedule(task, Duration.ZERO));
     for (var task : CleanupTask.values()) {

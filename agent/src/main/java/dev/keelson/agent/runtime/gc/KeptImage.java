@@ -2,11 +2,7 @@ package dev.keelson.agent.runtime.gc;
 
 import java.util.List;
 
-/**
- * An image in the container runtime.
- *
- * @param pinned whether it must stay, like the pause image
- */
+/** An image in the container runtime. A pinned one, like the pause image, is never removed. */
 public record KeptImage(String id, List<String> names, long sizeBytes, boolean pinned) {
   public KeptImage {
     names = List.copyOf(names);

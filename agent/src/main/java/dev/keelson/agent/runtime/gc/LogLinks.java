@@ -6,8 +6,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * Links to the logs of containers, as kubelet names them: {@code /var/log/containers/POD_NAMESPACE_CONTAINER-ID.log}.
- * Log collectors look there, and take pod and container from the file name.
+ * Symlinks to the logs of containers, as kubelet names them:
+ * {@code /var/log/containers/POD_NAMESPACE_CONTAINER-ID.log}. Log collectors look there, and take pod and container
+ * from the file name.
  */
 public record LogLinks(Path directory) {
   private static final String END = ".log";

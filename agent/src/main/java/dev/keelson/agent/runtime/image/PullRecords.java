@@ -39,7 +39,6 @@ final class PullRecords {
     List<Image> images() throws CriFailure;
   }
 
-  /** Finds an image of the runtime by its name. */
   interface Lookup {
     Optional<Image> find(String name) throws CriFailure;
   }

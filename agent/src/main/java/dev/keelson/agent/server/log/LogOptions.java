@@ -42,7 +42,7 @@ public record LogOptions(
         number(query, "limitBytes", 1), text(query, "stream").map(LogOptions::source).orElse(Source.ALL));
   }
 
-  /** The number may exceed the range of Instant; no log is older than the epoch. */
+  /** Stops at the epoch, because the seconds may exceed the range of Instant. */
   private static Instant before(Instant now, long seconds) {
     return now.minusSeconds(Math.min(seconds, now.getEpochSecond()));
   }

@@ -20,7 +20,7 @@ public final class LogReader implements AutoCloseable {
   private boolean isError;
 
   public interface Listener {
-    /** Returns when the client is ready for the next piece. */
+    /** Sends a chunk, and returns when the client is ready for the next. */
     void take(byte[] piece) throws InterruptedException;
 
     /** Waits for the pause; false as soon as the client has disconnected. */

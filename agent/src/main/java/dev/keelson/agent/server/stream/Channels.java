@@ -25,7 +25,7 @@ final class Channels {
 
   /**
    * Kubectl gives up after a minute without a pong. For a slow reader the replies to its pings wait behind megabytes of
-   * output, so there is a pong after each stretch of this length.
+   * output, so an unsolicited pong is sent after this many bytes.
    */
   private static final int BYTES_PER_PONG = 64 << 10;
 
@@ -88,7 +88,7 @@ final class Channels {
     return errorReported;
   }
 
-  /** Some clients ignore the code of the close frame. */
+  /** Sends a failure status, because some clients ignore the code of the close frame. */
   private void reportLoss() {
     var status = message(ERROR, ExitStatus.lost());
     try {

@@ -10,7 +10,8 @@ import java.nio.ByteBuffer;
 import java.util.Optional;
 
 /**
- * Passes the SPDY connection of an exec or attach through, and makes sure that a cut does not look like success.
+ * Passes the SPDY connection of an exec or attach through, and makes sure that a lost connection does not look like
+ * success.
  *
  * <p>Clients take an error stream that ends empty for exit code 0. So the stream gets a space as soon as it is open.
  * Before the status, which is JSON, a space means nothing. Alone it is a protocol error, wherever the connection was

@@ -38,7 +38,7 @@ final class SpdyStreams {
 
   private int streams;
 
-  /** A piece of a stream. */
+  /** The payload of a data frame. */
   static final class Data {
     final int stream;
     final byte[] bytes;

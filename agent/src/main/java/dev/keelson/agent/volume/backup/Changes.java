@@ -45,7 +45,9 @@ public final class Changes {
   /** The sorted {@link Entry#identity} of all directories. */
   private final long[] directories;
 
-  /** @param identity a hash of the names and inodes on the way from the top */
+  /**
+   * @param identity a hash of the names and inodes on the path from the root
+   */
   private record Entry(OpenDirectory directory, RawPath name, FileStatus status, long identity, long parentIdentity) {}
 
   private record Level(int pathLength, long identity) {}

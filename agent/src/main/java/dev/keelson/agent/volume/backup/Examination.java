@@ -27,11 +27,7 @@ record Examination(Restic restic, Consumer<String> progress) {
   private static final Logger LOG = LoggerFactory.getLogger(Examination.class);
   static final String REMEDY = "; the next backup repairs what it can";
 
-  /**
-   * The outcome of an examination.
-   *
-   * @param usable whether a new snapshot would be intact
-   */
+  /** {@code usable} is true if a new snapshot would be intact. */
   record Result(Verdict verdict, boolean usable) {}
 
   /** @param present those of the snapshots to check that have a file in the repository */
@@ -100,7 +96,7 @@ record Examination(Restic restic, Consumer<String> progress) {
     return all;
   }
 
-  /** Each file is named by its SHA-256. Reading it again rules out that only the first read went wrong. */
+  /** Moves the file to {@code corrupt/} if its SHA-256 differs from its name. Hashing again rules out a read error. */
   private boolean setAsideIfCorrupt(Path file) throws IOException {
     var name = String.valueOf(file.getFileName());
     if (!name.matches("[0-9a-f]{64}") || !Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {

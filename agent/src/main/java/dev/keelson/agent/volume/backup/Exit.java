@@ -13,11 +13,7 @@ import java.util.Locale;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/**
- * How a jailed program ended.
- *
- * @param errors the end of its standard error
- */
+/** The exit code of a jailed program, and the end of its standard error. */
 record Exit(int code, String errors) {
   private static final int KEPT_CHARACTERS = 8_192;
   private static final int SHOWN_CHARACTERS = 300;

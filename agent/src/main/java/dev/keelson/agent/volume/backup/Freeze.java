@@ -49,7 +49,7 @@ final class Freeze {
 
   private Freeze() {}
 
-  /** Returns only if no process of the cgroups has run during the work. */
+  /** Runs the work with the cgroups frozen. Throws if any of their processes may have run meanwhile. */
   static void during(List<Path> cgroups, Duration limit, Work work) throws IOException, InterruptedException {
     var freezers = new ArrayList<Freezer>();
     var others = new ArrayList<Path>();
@@ -71,7 +71,7 @@ final class Freeze {
     requireEmpty(others);
   }
 
-  /** A pod that is starting may have its volumes before its cgroup. */
+  /** Fails if a cgroup that is not frozen has processes: a starting pod gets its volumes before its cgroup. */
   private static void requireEmpty(List<Path> unfrozen) throws IOException {
     for (var cgroup : unfrozen) {
       if (!PodCgroups.processes(cgroup).isEmpty()) {
@@ -88,7 +88,7 @@ final class Freeze {
     return Tools.HERE.start(command.toArray(String[]::new));
   }
 
-  /** Each check comes one pause after a request to freeze, so the first attempt only sends a request. */
+  /** Repeats the request to freeze until all are frozen. The first check comes one poll after the first request. */
   static void freeze(Process shell, List<Freezer> freezers) throws IOException, InterruptedException {
     var requested = new AtomicBoolean();
     var _ = Wait.forever().every(POLL).until(() -> {

@@ -37,7 +37,7 @@ record Pause(Path journal, Duration limit, Gate gate, PodControl pods, PauseHook
   private static final Logger LOG = LoggerFactory.getLogger(Pause.class);
   /** Covers the time that the container runtime adds to the timeouts of hooks. */
   private static final Duration SLACK = Duration.ofMinutes(5);
-  /** Patroni renews its lock of 30 s every 10 s. */
+  /** A longer pause gets a warning, because Patroni renews its lock of 30 s every 10 s. */
   private static final Duration LEASE_SAFE = Duration.ofSeconds(20);
 
   /** The content of the journal. */

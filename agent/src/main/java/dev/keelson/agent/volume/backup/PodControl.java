@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 
-/** What a backup needs of the node's pods. */
+/** Gives a backup access to the node's pods. Implementations must be thread-safe. */
 public interface PodControl {
   /** Returns the pods that have not terminated. */
   List<Pod> active();

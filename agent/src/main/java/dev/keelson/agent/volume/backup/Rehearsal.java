@@ -16,7 +16,7 @@ import java.util.List;
  * @param scratch the temporary directory, on the disk of the volumes
  */
 record Rehearsal(Examination examination, Path scratch, Homes homes) {
-  /** Keeps a rehearsal away from the reserves of the disk, at which it would fail or have pods evicted. */
+  /** Keeps a test restore away from the disk's reserves, at which it would fail or have pods evicted. */
   private static final long MARGIN_BYTES = 640L << 20;
 
   /** Without room for the files, it reads all data of the repository instead. */

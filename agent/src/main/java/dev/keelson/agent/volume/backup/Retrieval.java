@@ -29,7 +29,7 @@ record Retrieval(Restic restic, Consumer<String> progress) {
     }
   }
 
-  /** Reads no data, because the user waits to try another snapshot. The next backup searches for a corrupt file. */
+  /** Checks whether the snapshot is damaged. Reads no data, since the user is waiting; the next backup does that. */
   private Optional<Loss> loss(String id, ResticErrors.Unexplained failed) throws InterruptedException {
     if (!failed.corruption.isEmpty()) {
       return Optional.of(new Loss(List.of(id), Examination.damage(restic, failed.corruption) + Examination.REMEDY,

@@ -62,7 +62,7 @@ final class VolumeBackup {
     return Optional.empty();
   }
 
-  /** restic trusts its index, so without a check a new snapshot could refer to data that is gone. */
+  /** Checks the repository and picks the parent snapshot. Unchecked, a new snapshot could refer to missing data. */
   private Optional<String> parent(List<String> present, Consumer<String> warn)
       throws IOException, InterruptedException {
     var result = new Examination(restic, step -> progress.accept(step + " (" + item.volume() + ")"))

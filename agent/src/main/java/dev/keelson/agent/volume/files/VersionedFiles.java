@@ -60,11 +60,7 @@ public final class VersionedFiles {
     }
   }
 
-  /**
-   * Replaces the directory's files with these. Returns whether anything had to change.
-   *
-   * @param files the contents, by normalized relative path
-   */
+  /** Replaces the files with these, keyed by normalized relative path. Returns whether anything has changed. */
   public boolean write(SortedMap<String, Content> files, Instant now) throws IOException {
     boolean changed = !Files.exists(directory.resolve(CURRENT)) || !holds(files);
     if (changed) {

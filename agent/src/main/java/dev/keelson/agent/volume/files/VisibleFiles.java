@@ -66,7 +66,7 @@ record VisibleFiles(Path directory) {
     }
   }
 
-  /** A mount point may have the name of a file, which containers without that mount must still see. */
+  /** Copies a file's content into a mount point of the same name, for containers that lack that mount. */
   private static void copyInto(Path mountPoint, Path file) throws IOException {
     var content = Files.isRegularFile(file) ? Files.readAllBytes(file) : new byte[0];
     if (!Arrays.equals(content, Files.readAllBytes(mountPoint))) {

@@ -54,7 +54,7 @@ record DiskImage(Path file, Path mountPoint, Mounting mounting) {
     FileSync.sync(file);
   }
 
-  /** The loop device is released with the last mount. The inode tables are zero already. */
+  /** Mounts through a loop device, which the last unmount releases. The inode tables are zero already. */
   void mount() throws IOException, InterruptedException {
     if (!isMounted()) {
       try {
@@ -66,7 +66,7 @@ record DiskImage(Path file, Path mountPoint, Mounting mounting) {
     }
   }
 
-  /** A loop device turns the discards of fstrim into holes, whose space the node would offer to other claims. */
+  /** Disables discards: the loop device would punch holes, whose space the node would offer to other claims. */
   private void refuseDiscards() throws InterruptedException {
     try {
       var name = device().orElseThrow(() -> new IOException("it has no loop device")).substring("/dev/".length());

@@ -96,7 +96,7 @@ public final class Gate {
     }
   }
 
-  /** The volumes may have been moved to another disk since, with a symbolic link in their place. */
+  /** Compares real paths, because the volumes may have been moved to another disk behind a symbolic link. */
   private static boolean leadsTo(Path link, Path home) throws IOException {
     return Files.readSymbolicLink(link).toString().contains(home.getFileName().toString())
         && Files.exists(link) && link.toRealPath().startsWith(home);

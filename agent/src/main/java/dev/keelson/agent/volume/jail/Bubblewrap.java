@@ -31,7 +31,9 @@ final class Bubblewrap {
     this.copy = directory.resolve(".bwrap");
   }
 
-  /** If neither passes, the installed one still backs up what everybody may read. */
+  /**
+   * Returns the installed program, unless only its copy passes. If both fail, it can still read world-readable files.
+   */
   Path choose(Trial trial) throws IOException, InterruptedException {
     var original = installed.find();
     if (trial.passes(original)) {

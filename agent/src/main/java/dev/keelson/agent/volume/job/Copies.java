@@ -156,8 +156,8 @@ record Copies(Homes homes, Surroundings node) {
   }
 
   /**
-   * A restored store can show a departure again after the volume has come back. That home is newer than the transfer,
-   * and must not get the name of the data that the transfer has replaced.
+   * Sets the home aside, and records the move. A restored store can show the same move again after the volume has come
+   * back; that newer home gets another name than the data that the transfer replaced.
    */
   private void leave(String volume, Transfer transfer) throws IOException, InterruptedException {
     var id = JobRules.isLabel(transfer.id()) ? transfer.id() : "left";

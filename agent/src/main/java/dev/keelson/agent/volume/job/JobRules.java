@@ -18,7 +18,7 @@ final class JobRules {
 
   private JobRules() {}
 
-  /** Names become parts of paths and of command lines. */
+  /** Rejects malformed jobs. Names must be DNS labels, because they become parts of paths and command lines. */
   static void validate(Job job) {
     requireLabel("job id", job.id());
     if (job.items().isEmpty() || (isOfTransfer(job) && job.items().size() > 1)) {

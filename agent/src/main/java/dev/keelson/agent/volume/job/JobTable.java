@@ -74,7 +74,7 @@ final class JobTable {
     this.workers = workers;
   }
 
-  /** A failure is reported once, so that the same request then tries again. */
+  /** Starts the job if it is new, and returns its state. A failure is reported once; the next poll retries. */
   JobState poll(Job job) throws InterruptedException {
     var run = findOrStart(job);
     var _ = run.finished.await(POLL.toMillis(), TimeUnit.MILLISECONDS);

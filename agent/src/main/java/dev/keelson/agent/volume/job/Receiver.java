@@ -113,7 +113,7 @@ final class Receiver {
     }
   }
 
-  /** The source sends one stream at a time, so an earlier one is dead. */
+  /** Starts a daemon, and kills the previous one: the source sends only one stream at a time. */
   private synchronized Rsync start() throws IOException, InterruptedException {
     if (isRevoked) {
       throw unexpected();

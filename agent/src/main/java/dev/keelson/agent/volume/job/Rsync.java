@@ -69,7 +69,7 @@ final class Rsync implements AutoCloseable {
         }
       }
     } catch (IOException _) {
-      // The exit code decides.
+      // Ignored: the exit code reports failures.
     }
   }
 

@@ -71,7 +71,7 @@ final class Sender {
     }
   }
 
-  /** Size and mtime, by which rsync skips files, do not reveal every write. */
+  /** Sends the files known to have changed, or else compares checksums: size and mtime miss some writes. */
   private void sendChanges(Job job, Path data, Path list, Consumer<String> progress)
       throws IOException, InterruptedException {
     var changes = sinceLivePass.get(Spare.of(job, Spare.Role.HELD));

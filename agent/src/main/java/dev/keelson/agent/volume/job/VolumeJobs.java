@@ -60,11 +60,7 @@ public final class VolumeJobs implements VolumeService, AutoCloseable {
     this.cleaner = Workers.SYSTEM.named("volume cleanup").dieOnFailure().build(this::cleanUpNext);
   }
 
-  /**
-   * Starts the cleanup worker. The node's pods must be known by now.
-   *
-   * @param bandwidth the limit for a move in bytes per second; 0 for no limit
-   */
+  /** Starts the cleanup worker; the pods must be known. {@code bandwidth} is in bytes per second, 0 for no limit. */
   public static VolumeJobs start(Surroundings node, Homes homes, Backups backups, long bandwidth, InstantSource clock)
       throws IOException {
     var jobs = new VolumeJobs(node, homes, backups, bandwidth, clock);

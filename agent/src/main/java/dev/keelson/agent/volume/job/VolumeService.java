@@ -6,7 +6,7 @@ import dev.keelson.orchestrator.volume.data.JobState;
 import java.io.IOException;
 import java.util.function.Supplier;
 
-/** The requests about volumes that a node serves. Invalid ones cause a {@code Refusal}. */
+/** Serves a node's volume requests, and throws a {@code Refusal} for invalid ones. Thread-safe. */
 public interface VolumeService {
   /** Starts the job unless its id is known, and waits up to a second for its result. */
   JobState poll(Job job) throws InterruptedException;

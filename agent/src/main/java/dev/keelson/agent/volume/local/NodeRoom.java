@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 
-/** Publishes on the Node how much room it has for volumes. Thread-safe. */
+/** Publishes the node's free space for local volumes in an annotation of the Node. Thread-safe. */
 final class NodeRoom {
   /** Smaller changes are not worth a write to the store. */
   private static final int CHANGE_PERCENT_MIN = 5;
@@ -46,7 +46,7 @@ final class NodeRoom {
     }
   }
 
-  /** Publishes the room if it has changed enough, and always after an allocation, even a failed one. */
+  /** Publishes the free space if it has changed enough, and always after an allocation, even a failed one. */
   void publish() throws IOException, InterruptedException {
     lock.lockInterruptibly();
     try {

@@ -61,7 +61,7 @@ record Provisioner(ApiClient client, ApiClient reader, String node, Homes homes,
     }
   }
 
-  /** The directory comes first, so that no volume is ever without one. */
+  /** Creates the directory and then the PersistentVolume, so that no volume is ever without its directory. */
   private boolean create(PersistentVolumeClaim claim, StorageClass storageClass)
       throws IOException, InterruptedException {
     var name = LocalVolume.name(claim);

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 
-/** The moments of a campaign, from the beginning of its first episode to the end of its last. */
+/** The cluster's state at each census, from the beginning of the first episode to the end of the last. */
 final class History {
   private final NavigableMap<Long, Moment> moments = new TreeMap<>();
   final long begin;

@@ -70,7 +70,7 @@ public final class Judge {
             ? "it took " + seconds(took) : seconds(took) + " after healing: " + String.join("; ", obstacles)));
   }
 
-  /** Clients and the writer stop with their machines, so they must be seen only at the end of each episode. */
+  /** Finds gaps in the records. The fenced pod stops with its machine, so it is checked only at episode ends. */
   private static List<Violation> blindSpots(Records records, History history) {
     var found = new ArrayList<>(gaps("processes", records.censuses().stream().map(Census::time).toList(), history));
     for (var address : ADDRESSES) {

@@ -4,11 +4,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/**
- * The episodes of a campaign, one a line. The cluster must recover after each.
- *
- * @param witness whether m3 is a witness
- */
+/** A campaign's episodes, one per line; the cluster must recover after each. {@code witness} refers to m3. */
 public record Plan(List<Episode> episodes, boolean witness) {
   /** A server repairs itself at most twice a day, and a role may select the same one each time. */
   static final int DAMAGES_MAX = 2;

@@ -90,9 +90,7 @@ public final class Planner {
     return steps;
   }
 
-  /**
-   * Chooses the machines. The first step hits the one with the role. A step waits while its machine has another fault.
-   */
+  /** Chooses a step's machines; the first step hits a. Delays the step while its machine has another fault. */
   private Step place(List<Step> others, int start, Kind kind) {
     var candidates = shuffled(witness && kind.needsNode() ? List.of("a", "b") : List.of("a", "b", "c"));
     if (others.isEmpty() || random.nextInt(3) == 0) {

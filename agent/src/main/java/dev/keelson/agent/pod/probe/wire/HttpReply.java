@@ -21,7 +21,7 @@ public record HttpReply(int status, String location, String body) {
         head.status(), head.first("location"), body(connection.input(), head.contentLength().orElse(-1)));
   }
 
-  /** Reads what has certainly been sent, because a server gets an error if the connection closes while it writes. */
+  /** Drains the start of the body, because a server gets an error if the connection closes while it writes. */
   private static String body(InputStream in, long length) throws IOException {
     try {
       long there = length < 0 ? in.available() : length;

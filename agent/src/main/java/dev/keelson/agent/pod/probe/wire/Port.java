@@ -18,7 +18,7 @@ public final class Port {
     return number;
   }
 
-  /** A name that no port has may be a number in quotes. */
+  /** Looks up a port by name. If there is none, parses the name as a number. */
   private static int named(String name, Container container) throws BadPort {
     var port = container.ports().find(name);
     if (port.isPresent()) {
